@@ -14,7 +14,7 @@ from robot_swarm_orch.domain.order_reasons import for_operator
 from robot_swarm_orch.domain.stops.overview import NO_REASON
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import named_parts, ways_in
-from robot_swarm_orch.site.node_names import node_name
+from robot_swarm_orch.site.node_names import describe_node, node_name
 from robot_swarm_orch.types import OrderKind, Outcome
 from robot_swarm_orch.util.wording import first_few
 
@@ -68,6 +68,7 @@ class Wording:
         """Use a site."""
         self._site = site
         self._parts, self._ways_in = named_parts(site), cache(partial(ways_in, site))
+        self._describe = cache(partial(describe_node, site))
 
     def of(self, record: AuditRecord) -> Words:
         """Return a record in words; a kind from a later release is given by its name."""
@@ -78,24 +79,33 @@ class Wording:
         if command is None:
             return Words('other', '', record.kind)
         target = command.target_in(values)
+        plain = dict(values)
         for one in command.arguments:
             if one.kind is Kind.NODE:
-                values[one.name] = node_name(self._site, values[one.name])
+                values[one.name] = node_name(self._site, plain[one.name])
+                plain[one.name] = self._describe(plain[one.name])
             elif one.kind is Kind.LANES:
-                target, values['ways'] = self._ways(values['nodes'], values[one.name])
-        return Words(command.action or command.name, target, command.audit_text(values))
+                target, values['ways'], plain['ways'] = self._ways(
+                    values['nodes'], values[one.name])
+        text, operator_text = command.audit_text(values), command.audit_text(plain)
+        return Words(command.action or command.name, target, text,
+                     '' if operator_text == text else operator_text)
 
-    def _ways(self, nodes: Sequence[int], edges: Sequence[Sequence[int]]) -> Tuple[str, str]:
-        """Return the name of what is closed, if it has one, and words for it."""
+    def _ways(self, nodes: Sequence[int], edges: Sequence[Sequence[int]]) -> Tuple[str, str, str]:
+        """Return the name of what is closed, if it has one, and its nodes and its places."""
         site, lanes = self._site, tuple((a, b) for a, b in edges)
         if lanes and not nodes:
             for part in self._parts:
                 if lanes[0][1] in part.nodes and self._ways_in(part.nodes) == lanes:
-                    return part.name, part.name
+                    return part.name, part.name, part.name
         names = [node_name(site, node) for node in nodes]
         names += [f'the lane {node_name(site, a)} to {node_name(site, b)}' for a, b in lanes
                   if a < b or (b, a) not in lanes]
-        return names[0] if len(names) == 1 and nodes else '', first_few(names, _NAMES_MAX)
+        places = [self._describe(node) for node in nodes]
+        places += [f'the way into {self._describe(b)}' for a, b in lanes
+                   if a < b or (b, a) not in lanes]
+        return (names[0] if len(names) == 1 and nodes else '', first_few(names, _NAMES_MAX),
+                first_few(list(dict.fromkeys(places)), _NAMES_MAX))
 
 
 _Details = Mapping[str, Any]

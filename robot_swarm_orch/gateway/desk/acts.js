@@ -143,13 +143,16 @@ export class Acts {
     if (given) await this.act(`${robot} is switching mode`, `/robots/${robot}/${byHand ? 'manual' : 'automatic'}`);
   }
 
-  /** Add a robot that the fleet has never had. @param {string} robot @param {string} [place] to suggest */
-  async enrol(robot, place) {
+  /** Add a robot that the fleet has never had. @param {string} robot
+   * @param {import('./spot_field.js').SpotField} [spot] with a suggestion */
+  async enrol(robot, spot) {
+    const input = Object.assign(spot?.input ?? el('input', { list: 'known' }), { required: true });
     const given = await ask(`Add ${robot} to the fleet?`, [
       el('p', {}, 'Enter the place where the robot is now. The fleet may then move it.'),
-      field('Place', { name: 'place', required: true, list: 'known', value: place })],
+      el('label', {}, 'Place', input)],
     'Add robot', { isDanger: true });
-    if (given) await this.act(`${robot} added to the fleet`, `/robots/${robot}/enrol`, { place: given.place });
+    const place = spot?.name ?? input.value;
+    if (given) await this.act(`${robot} added to the fleet`, `/robots/${robot}/enrol`, { place });
   }
 
   /** Say whether a storage place holds a load. @param {string} place @param {boolean} isOccupied

@@ -4,7 +4,7 @@
 import { button, byId, el, refill } from './dom.js';
 import { isStopped } from './head.js';
 import { icon } from './icons.js';
-import { clockTime } from './wording.js';
+import { clockTime, counted } from './wording.js';
 
 /**
  * The banners above every page: who, when, why, and what to do. They always show the present, also
@@ -16,6 +16,7 @@ import { clockTime } from './wording.js';
  */
 
 const LINES_MAX = 3;
+const NAMES_MAX = 8;
 
 /** @param {string} kind @param {'bad' | 'warn'} state @param {string} title @param {Part[]} lines
  * @param {string} action @param {Part[]} [buttons] */
@@ -36,6 +37,16 @@ function origins(desk, alerts, verb) {
     desk.alerts.why(alert) ? el('b', {}, desk.alerts.why(alert)) : 'not given yet',
     alert.acknowledged && `. Acknowledged by ${alert.acknowledged_by}`, '.')),
   more > 0 && el('a', { href: '#/alerts' }, `${more} more`)];
+}
+
+/** How many robots report that they have stopped, and which do not. @param {Desk} desk @param {string[]} names */
+function confirmations({ present }, names) {
+  const missing = names.filter((name) => !present.byName.get(name)?.facts.emergency_stop);
+  const more = missing.length > NAMES_MAX ? ` and ${missing.length - NAMES_MAX} more` : '';
+  return names.length > 0 && el('span', {},
+    `${names.length - missing.length} of ${counted(names.length, 'robot')} confirmed.`,
+    missing.length > 0 && el('b', {},
+      ` Not confirmed, and may be moving: ${missing.slice(0, NAMES_MAX).join(', ')}${more}.`));
 }
 
 /** @param {Desk} desk */
@@ -69,6 +80,7 @@ function stops(desk) {
   const all = alerts.of('stop');
   const [fleet, own] = [all.filter((one) => !one.robot), all.filter((one) => one.robot)];
   const robots = [...new Set(own.map((one) => one.robot ?? ''))].reverse();
+  const onFloor = [...desk.present.byName.keys()].filter((name) => desk.incidents.byRobot.get(name)?.at !== null);
   const action = 'Check on site that it is safe, then '
     + `${acts.may('admin') ? '' : 'ask an administrator to '}release the stop.`;
   const release = (/** @type {string} */ text, /** @type {string | undefined} */ robot) => button(
@@ -76,10 +88,11 @@ function stops(desk) {
   return [
     // Robots of an earlier release report that they are stopped, but not by whom.
     (fleet.length > 0 || (!all.length && isStopped(desk))) && banner('stop', 'bad', 'Emergency stop of all robots',
-      origins(desk, fleet, 'Stopped'), action, [...alerts.buttons(fleet), release('Release the stop …', undefined)]),
+      [confirmations(desk, onFloor), ...origins(desk, fleet, 'Stopped')], action,
+      [...alerts.buttons(fleet), release('Release the stop …', undefined)]),
     own.length > 0 && banner('robot-stop', 'warn',
-      `Emergency stop of ${robots.length > 1 ? `${robots.length} robots` : robots[0]}`, origins(desk, own, 'Stopped'),
-      action, [...alerts.buttons(own),
+      `Emergency stop of ${robots.length > 1 ? `${robots.length} robots` : robots[0]}`,
+      [confirmations(desk, robots), ...origins(desk, own, 'Stopped')], action, [...alerts.buttons(own),
         ...robots.slice(0, LINES_MAX).map((robot) => release(`Release ${robot} …`, robot))])];
 }
 

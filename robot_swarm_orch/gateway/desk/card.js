@@ -7,8 +7,9 @@ import { ENDED } from './orders.js';
 import { openOrderForm } from './pages/order_form.js';
 import { KINDS, lateness, priorityLabel, stateLabel, STATES } from './pages/order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './pages/out_of_service.js';
-import { stateOf } from './pages/robot_state.js';
+import { destinationOf, stateOf } from './pages/robot_state.js';
 import { areaCard, loadCard, missingCard, placeCard } from './place_cards.js';
+import { locationOf } from './standstills.js';
 import { clockTime } from './wording.js';
 
 /**
@@ -42,12 +43,12 @@ export function confirmButton(desk, order) {
   return order?.wait ? command('Confirm', () => desk.acts.confirm(order), { className: 'main' }) : null;
 }
 
-/** @param {import('./standstills.js').Recorded} recorded @returns {[string, string | null][]} */
-function recordedRows({ stop, previous, next }) {
+/** @param {Desk} desk @param {import('./standstills.js').Recorded} recorded @returns {[string, string | null][]} */
+function recordedRows({ floor }, { stop, previous, next }) {
   const brief = (/** @type {typeof previous} */ one) => (
-    one ? `${clockTime(1000 * one.time_s)}: ${one.label}, ${one.location}` : null);
+    one ? `${clockTime(1000 * one.time_s)}: ${one.label}, ${locationOf(floor, one)}` : null);
   return stop ? [['Detail', stop.detail], ['Stopped', `${clockTime(1000 * stop.time_s)}, for ${stop.duration}`],
-    ['Location', stop.location]]
+    ['Location', locationOf(floor, stop)]]
     : [['Location', 'unknown'], ['Previous stop', brief(previous)], ['Next stop', brief(next)]];
 }
 
@@ -71,9 +72,9 @@ function robotCard(desk, robot, why) {
       !past.isPast && command('Stop robot', () => acts.stop(name), { className: 'danger' })),
     ...incident ? incidentView(desk, incident, why) : why ? whyView(desk, why) : [],
     facts([
-      ...recorded ? recordedRows(recorded) : [],
+      ...recorded ? recordedRows(desk, recorded) : [],
       ['Order', linkTo(desk, incident ? incident.order_id : told.order_id, 'order')],
-      ['Destination', told.goal === null || !told.is_heard ? null : floor.describe(told.goal)],
+      ['Destination', destinationOf(desk, robot)],
       ['Load', told.carrying === null ? 'unknown' : reported(robot, incident && !told.is_heard
         ? incident.load_id ?? 'none'
         : told.carrying ? orders.find((order) => order.load_id)?.load_id ?? 'on board' : 'none')],

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, el, field, note, sleep, useStyle } from './dom.js';
+import { helpLink } from './help.js';
 import { refusal, Refused, ROOT } from './link.js';
 import { sentence } from './wording.js';
 
@@ -140,6 +141,8 @@ function showDialog(link, status, why) {
       dialog.append(isOnlyWay ? byToken : el('details', {}, el('summary', {}, 'I have an access token'), byToken));
     }
     if (isOnlyWay) dialog.append(el('p', { className: 'hint' }, 'No accounts exist yet. Ask your administrator.'));
+    dialog.append(el('p', { className: 'hint' },
+      helpLink('docs/how_to/authentication.md#sign-in-to-the-web-ui', 'Help with signing in')));
     if (status.may_stop) dialog.append(stopControl(link));
     dialog.oncancel = (event) => event.preventDefault();
     dialog.onclose = () => dialog.showModal();  // a second Escape cannot be prevented

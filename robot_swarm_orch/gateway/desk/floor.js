@@ -102,12 +102,19 @@ export class Floor {
   /** Where a node is, for an operator, who knows the places but not the nodes. @param {number} node */
   describe(node, { isTitle = false } = {}) {
     if (!this.isPoint(node)) return 'a crossing';
-    const own = this.placeAt.get(node);
-    if (own || !this.places.size) return this.nameOf(node);
-    const [x, y] = this.nodes[node];
-    const gap = (/** @type {Place} */ { node: at }) => Math.hypot(this.nodes[at][0] - x, this.nodes[at][1] - y);
-    const { place } = this.plan.places.reduce((one, two) => (gap(two) < gap(one) ? two : one));
-    return `${isTitle ? 'Lane' : 'the lane'} near ${place}`;
+    const count = this.placesAt.get(node)?.length ?? 0;
+    if (count > 1) return `${isTitle ? 'Rack' : 'the rack'} at ${this.nameOf(node)}`;
+    return count || !this.places.size ? this.nameOf(node)
+      : `${isTitle ? 'Lane' : 'the lane'} near ${this.placeNear(this.nameOf(node))}`;
+  }
+
+  /** The place of that name, or the one nearest to the node of that name. Any other name stays as it is.
+   * @param {string} name */
+  placeNear(name) {
+    const at = this.nodes[this.find(name)];
+    if (!at || this.places.has(name) || !this.places.size) return name;
+    const gap = (/** @type {Place} */ { node }) => Math.hypot(this.nodes[node][0] - at[0], this.nodes[node][1] - at[1]);
+    return [...this.placeAt.values()].reduce((one, two) => (gap(two) < gap(one) ? two : one)).place;
   }
 
   /** The aisle of a node, else its smallest area. @param {number} node @returns {Area | undefined} */

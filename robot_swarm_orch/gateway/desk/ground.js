@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { drawThemedPlan } from './floor_plan.js';
-import { boxAround, BoxIndex, fontSize, layOutLabels, leaderLine } from './label_layout.js';
+import { boxAround, boxesAlong, BoxIndex, fontSize, layOutLabels, leaderLine } from './label_layout.js';
 import { beside, shape } from './shape.js';
 
 /**
@@ -118,12 +118,14 @@ export class Ground {
     const items = places.filter(({ kind }) => scale >= NAMES_FROM[kind] * fontSize(camera)
       || (areFew && kind !== 'parking')).map(
       (place) => ({ ...place, radius: 0.75 * scale, width: pen.measureText(textOf(place.name)).width + size / 2,
-        height: size }));
+        height: size, isMinor: place.kind === 'storage' }));
     const symbols = places.map(boxAround);
     [this.placeBoxes, this.nameBoxes] = [new BoxIndex(symbols), new BoxIndex()];
     if (scale !== this.namesScale) this.names.clear();  // while the map is only moved, they keep their positions
     this.namesScale = scale;
-    this.names = layOutLabels(items, { width, height, symbols, avoided: this.placeBoxes }, this.names, Infinity);
+    const lanes = new BoxIndex(!items.length ? [] : floor.plan.streets.flatMap(
+      ([a, b]) => boxesAlong(camera.toScreen(...floor.nodes[a]), camera.toScreen(...floor.nodes[b]), camera)));
+    this.names = layOutLabels(items, { width, height, symbols, lanes, avoided: this.placeBoxes }, this.names, Infinity);
     for (const [name, { item, box }] of this.names) {
       if (!box) continue;
       const [x, y, text] = [(box[0] + box[2]) / 2, box[1], textOf(name)];

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { symbolScale } from './ground.js';
-import { HUES } from './palette.js';
 import { shape } from './shape.js';
 
 /**
@@ -24,23 +23,21 @@ export class Holds {
   }
 
   /** @param {Robot[]} robots @param {Robot | null} chosen stands out
-   * @param {number} ratio device pixels to one of the page */
-  draw(robots, chosen, ratio) {
+   * @param {string} color @param {number} ratio device pixels to one of the page */
+  draw(robots, chosen, color, ratio) {
     const { pen } = this;
     pen.setTransform(1, 0, 0, 1, 0, 0);
     pen.clearRect(0, 0, this.canvas.width, this.canvas.height);
     this.camera.aim(pen, ratio);
-    /** @type {Robot[][]} */
-    const byHue = HUES.map(() => []);
-    for (const robot of robots) if (robot !== chosen) byHue[robot.number % HUES.length].push(robot);
+    const others = robots.filter((robot) => robot !== chosen);
     for (const isSolid of [false, true]) {
-      byHue.forEach((group, hue) => this.stroke(group, hue, isSolid, chosen ? 0.3 : 0.85));
-      if (chosen) this.stroke([chosen], chosen.number % HUES.length, isSolid, 1);
+      this.stroke(others, color, isSolid, chosen ? 0.25 : 0.6);
+      if (chosen) this.stroke([chosen], color, isSolid, 1);
     }
   }
 
-  /** @param {Robot[]} robots @param {number} hue @param {boolean} isSolid @param {number} alpha */
-  stroke(robots, hue, isSolid, alpha) {
+  /** @param {Robot[]} robots @param {string} color @param {boolean} isSolid @param {number} alpha */
+  stroke(robots, color, isSolid, alpha) {
     const { floor } = this;
     const unit = symbolScale(this);
     // Reserved nodes come in any order, and wanted ones in the order of driving.
@@ -48,6 +45,6 @@ export class Holds {
       ? held.flatMap((node, index) => held.slice(index + 1).map((other) => [node, other]))
       : wanted.map((node, index) => [wanted[index - 1] ?? held.at(-1), node])));
     shape(this.pen).lanes(floor, pairs.filter(([a, b]) => floor.isStreet(a, b)))
-      .stroke(HUES[hue], (isSolid ? 0.36 : 0.2) * unit, { alpha, dash: isSolid ? [] : [0.25 * unit, 0.25 * unit] });
+      .stroke(color, (isSolid ? 0.36 : 0.2) * unit, { alpha, dash: isSolid ? [] : [0.25 * unit, 0.25 * unit] });
   }
 }

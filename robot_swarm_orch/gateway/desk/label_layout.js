@@ -9,15 +9,18 @@
  *
  * @typedef {number[]} Box  left, top, right and bottom
  * @typedef {{name: string, x: number, y: number, radius: number, width: number, height: number,
- *   isUrgent?: boolean}} Item  a symbol, and the size of its label; an urgent label may be farther away
+ *   isUrgent?: boolean, isMinor?: boolean}} Item  a symbol, and the size of its label; an urgent label may be
+ *   farther away, and a minor one is left out rather than put on a lane
  * @typedef {{item: Item, box: Box | null, slot: number, since: number}} Label  since: its last change [s]
- * @typedef {{width: number, height: number, symbols: Box[], fixed?: BoxIndex, avoided?: BoxIndex}} Space
- *   labels never cover `symbols` and `fixed`, and prefer positions away from `avoided`
+ * @typedef {{width: number, height: number, symbols: Box[], fixed?: BoxIndex, avoided?: BoxIndex,
+ *   lanes?: BoxIndex}} Space  labels never cover `symbols` and `fixed`, cover `lanes` only for lack of other room,
+ *   and prefer positions away from `avoided`
  */
 
 export const HOLD_S = 1.5;
 const MARGIN_PX = 2;
 const CELL_PX = 48;
+const STEP_PX = 8;
 const DIRECTIONS = [[0, -1], [0, 1], [1, 0], [-1, 0], [1, -1], [-1, -1], [1, 1], [-1, 1]];
 /** A slot is a direction in one of four rings around the symbol. */
 const SLOTS = [...Array(4 * DIRECTIONS.length).keys()];
@@ -26,6 +29,18 @@ const HIDDEN = -1;
 
 /** @param {{x: number, y: number, radius: number}} symbol @returns {Box} */
 export const boxAround = ({ x, y, radius }) => [x - radius, y - radius, x + radius, y + radius];
+
+/** Boxes that cover the part of a line which is on the screen. @param {number[]} from @param {number[]} to
+ * @param {{width: number, height: number}} screen @returns {Box[]} */
+export function boxesAlong([ax, ay], [bx, by], { width, height }) {
+  const count = Math.max(1, Math.ceil(Math.min(Math.abs(bx - ax), Math.abs(by - ay)) / STEP_PX));
+  const [dx, dy] = [(bx - ax) / count, (by - ay) / count];
+  return Array.from({ length: count }, (_, step) => {
+    const [x, y] = [ax + step * dx + Math.min(0, dx), ay + step * dy + Math.min(0, dy)];
+    return [Math.max(0, x - 1), Math.max(0, y - 1),
+      Math.min(width, x + Math.abs(dx) + 1), Math.min(height, y + Math.abs(dy) + 1)];
+  }).filter(([left, top, right, bottom]) => left < right && top < bottom);
+}
 
 /** @param {Box} one @param {Box} other */
 const overlap = (one, other) => one[0] < other[2] && other[0] < one[2] && one[1] < other[3] && other[1] < one[3];
@@ -76,7 +91,7 @@ function boxAt({ x, y, radius, width, height }, slot, margin = 0) {
 /** Lay out labels, the urgent ones first and then in their order; no argument is changed.
  * @param {Item[]} items @param {Space} space @param {Map<string, Label>} previous the last result
  * @param {number} now [s] @returns {Map<string, Label>} by name */
-export function layOutLabels(items, { width, height, symbols, fixed, avoided }, previous = new Map(), now = 0) {
+export function layOutLabels(items, { width, height, symbols, fixed, avoided, lanes }, previous = new Map(), now = 0) {
   /** @type {Map<string, Label>} */
   const labels = new Map();
   if (!items.length) return labels;
@@ -90,7 +105,9 @@ export function layOutLabels(items, { width, height, symbols, fixed, avoided }, 
   function search(item, slots) {
     const free = slots.filter((slot) => isFree(boxAt(item, slot, MARGIN_PX)));
     const wider = { ...item, width: item.width + item.height, height: 1.5 * item.height };
-    return free.find((slot) => slot < NEAR_SLOTS.length && !avoided?.overlaps(boxAt(wider, slot))) ?? free[0] ?? HIDDEN;
+    const clear = free.filter((slot) => !lanes?.overlaps(boxAt(item, slot)));
+    const best = clear.length || item.isMinor ? clear : free;
+    return best.find((slot) => slot < NEAR_SLOTS.length && !avoided?.overlaps(boxAt(wider, slot))) ?? best[0] ?? HIDDEN;
   }
 
   /** @param {Item} item @param {number} slot */

@@ -5,7 +5,7 @@ import { confirmButton } from './card.js';
 import { reported } from './card_parts.js';
 import { button, el, lasting } from './dom.js';
 import { titleOf } from './obstacles.js';
-import { KINDS, lateness, stateLabel } from './pages/order_labels.js';
+import { lateness, stateLabel, taskOf } from './pages/order_labels.js';
 import { severityOf, stateOf } from './pages/robot_state.js';
 import { PLACE_KINDS } from './place_cards.js';
 
@@ -163,7 +163,8 @@ export const LISTS = {
       (one, two) => two.priority - one.priority || one.index - two.index);
     return table(['Order', 'State', 'Robot'], [...live, ...desk.orders.ended], (order) => ({
       name: order.order_id, act: () => desk.choose({ order: order.order_id }), severity: order.missed_deadline ? 1 : 0,
-      cells: [[stateLabel(desk, order), el('small', {}, KINDS[order.kind ?? ''] ?? '')], [order.robot ?? '']],
+      cells: [[stateLabel(desk, order), el('small', {}, [taskOf(order), order.load_id].filter(Boolean).join(', '))],
+        [order.robot ?? '']],
     }), 'Open orders, then recently ended orders', 'No open orders.');
   },
 

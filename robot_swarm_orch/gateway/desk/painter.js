@@ -8,7 +8,7 @@ import { MapView } from './map_view.js';
 import { drawObstacles } from './obstacle_marks.js';
 import { drawOverlay } from './overlay.js';
 import { colorOf, severityOf } from './pages/robot_state.js';
-import { HUES, paint } from './palette.js';
+import { paint } from './palette.js';
 import { RobotLabels } from './robot_labels.js';
 import { beside, shape } from './shape.js';
 import { Stamps } from './stamps.js';
@@ -90,11 +90,11 @@ export class Painter extends MapView {
   takeStates(robots, chosen, isOutdated) {
     this.looks.clear();
     const states = JSON.stringify([chosen?.name, robots.map((robot) => (
-      [robot.name, robot.number, this.lookOf(robot), robot.facts.carrying, robot.facts.held, robot.facts.wanted]))]);
+      [robot.name, this.lookOf(robot), robot.facts.carrying, robot.facts.held, robot.facts.wanted]))]);
     if (!isOutdated && states === this.statesOf) return;
     this.statesOf = states;
     this.changes += 1;
-    this.holds.draw(robots, chosen, this.ratio);
+    this.holds.draw(robots, chosen, this.colors.driving, this.ratio);
   }
 
   /** @param {Fleet} fleet @returns {Robot[]} */
@@ -158,9 +158,9 @@ export class Painter extends MapView {
   }
 
   /** The chosen robot's way to its goal. @param {Scene} scene */
-  drawWay({ way, chosen }) {
+  drawWay({ way }) {
     const { pen, floor, colors } = this;
-    const color = chosen ? HUES[chosen.number % HUES.length] : colors.ink;
+    const color = colors.ink;
     const points = way.map((node) => floor.nodes[node]);
     const unit = symbolScale(this);
     shape(pen).lines([points]).stroke(color, 0.14 * unit, { alpha: 0.9 });

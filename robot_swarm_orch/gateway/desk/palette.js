@@ -2,15 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The colours of the map, light and dark. Hues of what robots hold are those of RViz and of the
- * pictures (`operations/viz/shapes.py`); neighbours in the list differ for colour-blind people, too.
+ * The colours of the map, light and dark.
  *
  * @typedef {typeof LIGHT} Palette
  */
-
-export const HUES = [
-  '#0073b3', '#d65e00', '#009e73', '#cc78a6', '#56b4e8', '#947017', '#5e4fa6', '#759e21',
-];
 
 const LIGHT = {
   ground: '#eef1f4', floor: '#ffffff', rack: '#c9d0d7', rackEdge: '#b4bdc6', street: '#d5dbe1',

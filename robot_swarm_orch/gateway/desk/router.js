@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { byId, el, note } from './dom.js';
+import { manualUrl } from './help.js';
 import { icon } from './icons.js';
 import { PAGES } from './pages/index.js';
 
@@ -12,6 +13,7 @@ import { PAGES } from './pages/index.js';
  */
 
 const UPDATE_PERIOD_MS = 500;
+const MAP_HELP = 'docs/how_to/web_ui.md#read-the-map';
 
 /** Decode a segment; one that was typed with a stray % stays as it is. @param {string} segment */
 function decoded(segment) {
@@ -67,6 +69,7 @@ export class Router {
     this.name = name;
     if (entry) this.desk.past.leave();  // pages show the present
     document.title = `${this.desk.floor.plan.name} – ${entry?.title ?? 'Map'}`;
+    byId('help', HTMLAnchorElement).href = manualUrl(entry?.help ?? MAP_HELP);
     for (const link of byId('nav', HTMLElement).children) {
       if (link.id === `nav-${name || 'map'}`) link.setAttribute('aria-current', 'page');
       else link.removeAttribute('aria-current');

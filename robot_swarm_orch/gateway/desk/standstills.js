@@ -24,6 +24,12 @@ export function readStops(link, filters) {
 /** @param {Standstill} stop */
 export const causeOf = ({ label, detail }) => (detail ? `${label} (${detail})` : label);
 
+/** Where a stop was. The record names its nearest node, which the map does not show.
+ * @param {import('./floor.js').Floor} floor @param {Standstill} stop */
+export function locationOf(floor, { location, place }) {
+  return place && location.endsWith(place) ? location.slice(0, -place.length) + floor.placeNear(place) : location;
+}
+
 /** Where a stop was, and a button that shows it on the map.
  * @param {import('./desk.js').Desk} desk @param {Standstill} stop */
 export function whereStopped(desk, stop) {
@@ -32,5 +38,5 @@ export function whereStopped(desk, stop) {
     desk.fleet.move(0);
     desk.chooseByName(stop.robot);
   }, { className: 'link' });
-  return el('span', {}, `Stopped for ${stop.duration} ${stop.location} · `, replay);
+  return el('span', {}, `Stopped for ${stop.duration} ${locationOf(desk.floor, stop)} · `, replay);
 }

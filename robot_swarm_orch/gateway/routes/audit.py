@@ -104,7 +104,8 @@ def add_audit_routes(app: Api, gate: Gate, names: Names) -> None:
         words, wording = _plain(search).split(), names.served.wording
 
         def matches(record: AuditRecord) -> bool:
-            text = _plain(f'{record.who} {wording.of(record).text} {reason_of(record)}')
+            told = wording.of(record)
+            text = _plain(f'{record.who} {told.text} {told.operator_text} {reason_of(record)}')
             return all(word in text for word in words)
         query = AuditQuery(since_ms, end, tuple(categories) or COMMANDS, robot or '', who, limit)
         return await read_trail(gate.port, query, notes.unwritten(), matches if words else None)

@@ -1,12 +1,13 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Serves the files of the web UI and the site editor.
+Serves the files of the web UI and the site editor, and the manual that they link to.
 
 Its files come with the package, are read once, and are the same for everybody; what they show
 comes from the routes that all clients use, by the viewer's own role.
 """
 
+import asyncio
 from importlib import resources
 import json
 from typing import Dict, Iterator, Tuple, TYPE_CHECKING
@@ -14,6 +15,7 @@ from typing import Dict, Iterator, Tuple, TYPE_CHECKING
 from fastapi import Request
 from fastapi.responses import RedirectResponse, Response
 from robot_swarm_orch.domain.robot_states import as_json, GROUPS, STATES
+from robot_swarm_orch.gateway.manual.pages import Manual
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY
 from robot_swarm_orch.gateway.problems import Problem
@@ -24,6 +26,7 @@ if TYPE_CHECKING:
 
 PAGE_PATH = '/desk/'
 _FOLDER = 'desk'
+_MANUAL = 'manual/'
 _TYPES = {'.html': 'text/html; charset=utf-8', '.js': 'text/javascript; charset=utf-8',
           '.css': 'text/css; charset=utf-8', '.svg': 'image/svg+xml',
           '.webmanifest': 'application/manifest+json'}
@@ -50,7 +53,7 @@ def load_page() -> Dict[str, StaticContent]:
 
 def add_page(app: Api) -> None:
     """Add the page."""
-    files = load_page()
+    files, manual = load_page(), Manual()
 
     @app.serve(f'GET {PAGE_PATH}', ANYBODY)
     async def desk(request: Request) -> Response:
@@ -58,6 +61,11 @@ def add_page(app: Api) -> None:
 
     @app.serve(f'GET {PAGE_PATH}{{name:path}}', ANYBODY, static=True)
     async def desk_file(name: str, request: Request) -> Response:
+        if name.startswith(_MANUAL):
+            page = await asyncio.to_thread(manual.content, name[len(_MANUAL):] or 'index.md')
+            if page is None:
+                raise Problem('not-found', f'{name[:80]!r} is not installed on this server')
+            return page.answer(request, {'Content-Security-Policy': _POLICY})
         if f'{name}/index.html' in files:  # what the page names would be looked for beside it
             return RedirectResponse(f'{PAGE_PATH}{name}/', 308)
         if name.endswith('/'):

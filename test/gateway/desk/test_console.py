@@ -81,6 +81,7 @@ def test_a_stop_is_a_banner_that_gets_its_reason_later_and_stop_never_becomes_re
     banner = desk.locator('#banners [data-kind=stop]')
     expect(banner).to_contain_text('Stopped by local at')
     expect(banner).to_contain_text('Check on site')
+    expect(banner).to_contain_text('2 of 2 robots confirmed')
     assert banner.bounding_box()['width'] == desk.viewport_size['width']
     expect(desk.locator('#leader')).to_have_attribute('data-state', 'bad')
     expect(desk.locator('#stop')).to_have_text('Stop all')

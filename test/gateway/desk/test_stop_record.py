@@ -44,6 +44,8 @@ def test_every_page_gives_the_cause_and_the_place(page):
             texts = page.locator(rows).all_inner_texts()
             for truth in record.truths.values():
                 check(texts, truth)
+            shown = re.findall(r'\w+', page.locator('#pages').inner_text())
+            assert not set(shown) & set(SITE.node_names) - set(SITE.places)
 
         page.get_by_role('button', name='Obstacle ahead').click()
         circle = page.locator('.lost-time circle')

@@ -3,6 +3,7 @@
 
 import { ask, button, el, refill, useStyle } from '../dom.js';
 import { Poll } from '../poll.js';
+import { SpotField } from '../spot_field.js';
 import { clockTime, counted, sentence } from '../wording.js';
 import { item } from './admin_parts.js';
 import { USERS } from './admin_users.js';
@@ -26,10 +27,12 @@ const hint = (...inside) => el('p', { className: 'faint' }, ...inside);
 const WAITING = {
   title: 'Robots waiting to be added',
   path: '/admin/waiting-robots',
-  draw: ({ robots }, { acts, incidents }, reload) => (robots.length ? robots.map((/** @type {any} */ one) => item(
-    one.robot, `Reports a position ${one.distance_m.toFixed(1)} m from ${one.nearest}`,
+  draw: ({ robots }, { acts, floor, incidents }, reload) => (robots.length ? robots.map((
+    /** @type {any} */ one) => item(
+    one.robot, `Reports a position ${one.distance_m.toFixed(1)} m from ${floor.describe(floor.find(one.nearest))}`,
     incidents.button(incidents.of(one.robot)) || button(
-      `Add ${one.robot} to fleet …`, () => acts.enrol(one.robot, one.nearest).then(reload), { className: 'main' })))
+      `Add ${one.robot} to fleet …`, () => acts.enrol(one.robot, new SpotField(floor, one.nearest)).then(reload),
+      { className: 'main' })))
     : [hint('None. A new robot appears here when it is switched on.')]),
 };
 

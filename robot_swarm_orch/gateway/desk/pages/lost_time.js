@@ -87,8 +87,12 @@ export function mount(root, desk) {
     if (!all.causes.length) return all.warning ?? 'No lost time is on record for this period.';
     const only = all.causes.find(({ cause }) => cause === chosen);
     const filters = { ...range, ...only && { cause: only.cause } };
-    const [{ places }, stops] = await Promise.all([only ? report(filters) : all,
+    const [{ places: nodes }, stops] = await Promise.all([only ? report(filters) : all,
       readStops(desk.link, { ...filters, order: 'newest', limit: String(STOPS_LISTED) })]);
+    const places = nodes.map((one) => {
+      const place = desk.floor.placeNear(one.place);
+      return { ...one, place: place === one.place ? place : `Near ${place}` };
+    });
     const suffix = only ? `: ${only.label}` : '';
     return [
       el('p', { className: 'faint' }, 'Choose a cause to see only its places. ',

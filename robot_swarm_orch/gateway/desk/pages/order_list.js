@@ -73,7 +73,7 @@ export class OrderList {
       { title: 'Task', value: taskOf, text: (order) => `${SHORT_KINDS[order.kind ?? ''] ?? ''} ${taskOf(order)}`,
         cell: (order) => el('span', {},
           el('span', { className: 'faint' }, SHORT_KINDS[order.kind ?? '']), ' ', routeOf(order)) },
-      { title: 'Load', value: (order) => order.load_id, isMinor: true },
+      { title: 'Load', value: (order) => order.load_id },
       { title: 'State', value: (order) => stateLabel(desk, order), cell: (order) => el('span', {},
         statePill(desk, order), ' ', incidents.button(incidents.ofOrder(order)),
         Boolean(order.wait) && button('Confirm', () => acts.confirm(order), { 'data-needs': 'operator' })) },

@@ -5,6 +5,7 @@ import { button, el, meant, refill } from '../dom.js';
 import { choosePlace } from '../storage.js';
 import { refusal } from '../link.js';
 import { Poll } from '../poll.js';
+import { SpotField } from '../spot_field.js';
 
 /**
  * The form beside the map that recovers a robot: where is it, where is its load, and what will follow.
@@ -35,10 +36,10 @@ class Question {
     // A robot that is online says where it is.
     const isLocated = isRobot && incident.kind !== 'pose_uncertain'
       && form.desk.present.byName.get(incident.robot)?.facts.is_heard;
-    this.input = el('input', { list: 'known', autocomplete: 'off', spellcheck: false, maxLength: 128,
-      value: isLocated ? incident.at : '', oninput: () => form.edited() });
+    this.spot = new SpotField(this.floor, isLocated ? incident.at ?? '' : '');
+    this.spot.input.oninput = () => form.edited();
     const field = el('label', { className: 'place', hidden: true },
-      'Pick it on the map, or type its name', this.input);
+      'Pick it on the map, or type its name', this.spot.input);
     this.element = el('fieldset', {}, el('legend', { tabIndex: -1 }, this.title), ...choices.flatMap((choice) => [
       el('label', { className: 'choice' }, el('input', { type: 'radio', name: subject,
         'data-place': choice.needs_place || null, onchange: () => {
@@ -50,7 +51,7 @@ class Question {
   }
 
   get place() {
-    const typed = this.choice?.needs_place ? this.input.value.trim() : '';
+    const typed = this.choice?.needs_place ? this.spot.name : '';
     return !/\p{L}/u.test(typed) || this.floor.find(typed) >= 0 ? typed
       : meant(typed, [...this.floor.places.keys()]) ?? typed;
   }
@@ -134,7 +135,7 @@ class RecoveryForm {
     if (!question?.choice?.needs_place) return;
     const node = floor.nearest(x, y, 2 * reach, (one) => question.accepts(one));
     const fill = (/** @type {string} */ name) => {
-      question.input.value = name;
+      question.spot.name = name;
       this.edited();
     };
     if (node < 0) this.edited(`Pick a ${question.subject === 'robot' ? 'lane' : 'storage place or station'}.`);

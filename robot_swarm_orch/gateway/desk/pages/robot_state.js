@@ -29,6 +29,16 @@ export function orderOf({ orders }, name) {
   return order && orders.live.get(order.order_id);
 }
 
+/** Where a robot drives to. Of the places of a rack, that is the one of its order.
+ * @param {Desk} desk @param {Robot} robot */
+export function destinationOf(desk, { name, facts }) {
+  if (facts.goal === null || !facts.is_heard) return null;
+  const order = desk.past.isPast ? undefined : orderOf(desk, name);
+  const ends = facts.carrying ? [order?.drop, order?.pick] : [order?.pick, order?.drop];
+  return ends.find((place) => desk.floor.places.get(place ?? '')?.node === facts.goal)
+    ?? desk.floor.describe(facts.goal);
+}
+
 /** The pause that holds a robot: its name, '*' for the fleet, or an area.
  * @param {Desk} desk @param {Robot} robot */
 export function pauseOf({ view, floor }, { name, facts }) {

@@ -11,7 +11,7 @@ import { incidentButtons } from './incident_export.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
 import { dateTime } from './records.js';
-import { pauseOf, stateOf } from './robot_state.js';
+import { destinationOf, pauseOf, stateOf } from './robot_state.js';
 
 /**
  * The page of one robot: its state, what it still has to do, and what happened to it.
@@ -150,8 +150,6 @@ export class RobotPage {
     const { why } = this.known;
     const pause = pauseOf(desk, robot);
     const incident = desk.incidents.of(robot.name);
-    const goal = facts.goal === null || !facts.is_heard || !desk.floor.placeAt.has(facts.goal) ? null
-      : desk.floor.labelOf(facts.goal);
     /** @type {[string, Node | string | null | undefined | false][]} */
     const rows = [
       ['Out of service', isOutOfService(desk, robot) && (takenOut
@@ -161,7 +159,7 @@ export class RobotPage {
       ['Battery', batteryOf(robot)],
       ['Load', reported(robot, incident && !facts.is_heard ? incident.load_id ?? 'none'
         : facts.carrying ? 'on board' : 'none')],
-      ['Near', reported(robot, placeOf(desk, robot))], ['Destination', goal],
+      ['Near', reported(robot, placeOf(desk, robot))], ['Destination', destinationOf(desk, robot)],
       ['Speed', facts.is_heard ? `${Math.abs(robot.speed).toFixed(1)} m/s` : 'unknown'],
       ['Errors', reported(robot, facts.errors.join('; '))]];
     // Pausing and being out of service have their rows and buttons already.
