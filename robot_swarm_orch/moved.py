@@ -112,7 +112,8 @@ _MODULES = {
     ('coordinator.event_log', 'coordinator.event_log'):
         'hour_fold=hourly_aggregation hours=report_store named_orders=order_search',
     ('coordinator.right_of_way', 'coordinator.right_of_way'):
-        'by_hand=manual_mode heirs=next_holders hindrances=grant_rule limits=restrictions '
+        'by_hand=manual_mode heirs=next_holders hindrances=grant_filter limits=restrictions '
+        'grant_rule=grant_filter passing_grants=grant_filter '
         'deadlock_prevention=wait_graph rings=wait_graph street_loads=congestion '
         'survey=next_units untangling=deadlock_resolution ways=planned_routes '
         'wish=reservation_request',
@@ -269,7 +270,8 @@ _CLASSES = {
     'coordinator.event_log':
         'HourFold=HourlySums Hours=ReportStore HoursWriter=ReportWriter NamedOrders=OrderFinder',
     'coordinator.right_of_way':
-        'ByHand=ManualMode Heirs=NextHolders Hindrances=GrantRule Limits=Restrictions '
+        'ByHand=ManualMode Heirs=NextHolders Hindrances=GrantFilter Limits=Restrictions '
+        'GrantRule=GrantFilter '
         'Rings=WaitGraph StreetLoads=Congestion Survey=NextUnits WayBook=PlannedRoutes '
         'Wish=ReservationRequest',
     'coordinator.state': 'OrderMemory=IdRetention Ties=Dependencies',

@@ -221,7 +221,7 @@ class Leader:
         return boots
 
     def _grant_authority(self, now_s: float) -> Events:
-        heirs = self.traffic.heirs
+        heirs = self.traffic.next_holders
         heirs.are_named = self.has_group_id
         rows = self.traffic.decide(now_s)
         return [events.AuthorityChanged(rows, heirs.named, heirs.declining)] if rows else ()
@@ -301,10 +301,10 @@ class Leader:
                 order.priority, inherited.get(order.order_id, order).priority)
             awaits_work = (order is not None and report.goal < 0
                            and self.commanding.awaits_work(now_s, order, report.held))
-            self.traffic.hear(now_s, number, report, priority, awaits_work)
+            self.traffic.receive(now_s, number, report, priority, awaits_work)
             self.commanding.hear_report(now_s, report)
         elif report.mode == Mode.MANUAL:
-            self.traffic.hear_by_hand(number, report)
+            self.traffic.receive_manual(number, report)
         self._grants.receive(number, report)
 
     def receive_ack(self, now_s: float, ack: Ack) -> None:
@@ -417,7 +417,7 @@ class Leader:
         """Renew the delays by tracked vehicles; return the status with all that routes need."""
         parts = self._parts
         delays = parts.floor.vehicle_delays = parts.vehicles.delays(now_s, parts.site)
-        return replace(self.view(), street_loads=self.traffic.loads.word(now_s),
+        return replace(self.view(), street_loads=self.traffic.congestion.word(now_s),
                        vehicle_lanes=tuple(delays), vehicle_delays=bytes(delays.values()))
 
     def abandoned(self) -> List[Answer]:

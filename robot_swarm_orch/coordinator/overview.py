@@ -61,7 +61,7 @@ def view_of(leader: _Leader, site: Site, queue_bound: int) -> FleetView:
         in_escape_routes=in_escape_routes(state, site),
         obstructed=tuple(sorted(leader.traffic.obstructions.nodes)),
         lane_dividers=tuple(sorted(leader.lane_access.dividers.values())),
-        ways=leader.traffic.ways.of([keeper.numbers[name] for name in robots]))
+        ways=leader.traffic.planned_routes.of([keeper.numbers[name] for name in robots]))
 
 
 def escape_routes(state: FleetState, site: Site) -> FrozenSet[int]:
@@ -168,5 +168,6 @@ def status_of(raft: Status, state: FleetState, leader: Optional[_Leader],
             leader.reports.mode_of(number)
             for number, is_enrolled in enumerate(state.keeper.enrolled) if is_enrolled],
         'rings': [] if leader is None else [
-            [state.keeper.names[number] for number in ring] for ring in leader.traffic.rings()],
+            [state.keeper.names[number] for number in ring]
+            for ring in leader.traffic.wait_cycles()],
     }

@@ -21,6 +21,7 @@ from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Rea
 from robot_swarm_orch.coordinator.containment import Containment, Kernel, WorkingOn
 from robot_swarm_orch.coordinator.leadership import order_intake
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
+from robot_swarm_orch.coordinator.right_of_way.schedule_policy import SchedulePolicy
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.stalls.monitor import StallMonitor
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -102,7 +103,7 @@ def test_an_order_that_raises_is_set_aside_says_why_and_can_be_cancelled(monkeyp
 
 @pytest.mark.parametrize('owner, name', [
     *((phase, 'propose') for phase in PHASES.values()), (Matching, 'match'),
-    (Scheduling, 'advance'), (Scheduling, 'refusal'), (Estimates, 'expected_delay'),
+    (Scheduling, 'advance'), (SchedulePolicy, 'out_of_turn'), (Estimates, 'expected_delay'),
     (Advisor, 'advise'), (StallMonitor, 'step'), (Eligibility, 'who_could'),
     (leader, 'view_of')])
 def test_orders_finish_while_a_whole_part_keeps_failing(monkeypatch, owner, name):

@@ -112,7 +112,7 @@ def report_of_an_earlier_incarnation_applied(monkeypatch):
     monkeypatch.setattr(ReportBook, 'hear', gullible)
     monkeypatch.setattr(
         'robot_swarm_orch.coordinator.right_of_way.traffic.Traffic._forget', lambda self: None)
-    monkeypatch.setattr('robot_swarm_orch.coordinator.right_of_way.traffic.Traffic._is_news',
+    monkeypatch.setattr('robot_swarm_orch.coordinator.right_of_way.traffic.Traffic._is_pending',
                         lambda self, wish: True)
 
 

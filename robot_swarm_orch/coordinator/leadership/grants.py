@@ -43,7 +43,7 @@ class Grants:
     def due(self, now_s: float, traffic: Traffic) -> List[Grant]:
         """Return the grants to send now: changes, advice, news of queues, and rejections."""
         grants = [self._grant(number) for number in self._sending.take_due(now_s)]
-        for number, node in traffic.advise():
+        for number, node in traffic.take_advice():
             grants.append(replace(self._grant(number), advice=node,
                                   advice_route=traffic.route_of(number) if node >= 0 else ()))
         for number in traffic.queues.to_tell(now_s):

@@ -16,7 +16,8 @@ from itertools import islice
 from typing import Callable, Collection, Dict, List, Mapping, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
-from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
+    Obstacle, ReservationRequest)
 from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.routing.deadlock_solver import Problem, solve, Work
@@ -129,16 +130,16 @@ class DeadlockResolution:
         """Return whether a node is kept for a plan."""
         return node in self._frozen or any(node in one.plan.nodes for one in self._running)
 
-    def refusal(self, robot: int, nodes: Sequence[int]) -> Optional[Tuple[int, Optional[int]]]:
+    def refusal(self, robot: int, nodes: Sequence[int]) -> Optional[Obstacle]:
         """Return the first of some nodes that a robot may not reserve now, and who is next."""
         owned, plans = self._keeper.owned[robot], self._plans
         for node in (node for node in nodes if node not in owned):
             if node in self._frozen and not self.involves(robot):
-                return node, None
+                return Obstacle(node, 'plan')
             for plan in plans:
                 if not plan.allows(robot, node):
                     user = plan.next_user(node)
-                    return node, None if user == robot else user
+                    return Obstacle(node, 'plan', None if user == robot else user)
         return None
 
     def next_stop(self, robot: int, default: int) -> int:

@@ -26,7 +26,7 @@ class LiftExits:
 
     def __init__(self, site: Site, keeper: Keeper, units: Units,
                  requests: Mapping[int, ReservationRequest], manual: ManualMode):
-        """Look at what the traffic policy knows, as it changes."""
+        """Keep the sources, which change from one decision to the next."""
         self._site, self._keeper, self._units = site, keeper, units
         self._requests, self._manual = requests, manual
         self.promised: Dict[int, int] = {}  # node -> robot

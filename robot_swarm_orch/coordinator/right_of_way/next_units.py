@@ -11,7 +11,7 @@ from math import hypot
 from typing import Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
-from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.coordinator.right_of_way.units import Unit, Units
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes, Pose, Reason, Report
@@ -48,28 +48,28 @@ class NextUnits:
         node = min(report.held, key=lambda node: self.off_m(report.pose, node), default=None)
         return None if node is None or self.off_m(report.pose, node) > self._resting_m else node
 
-    def allotted(self, wish: ReservationRequest) -> Set[int]:
+    def allotted(self, request: ReservationRequest) -> Set[int]:
         """Return the nodes that a robot owns, and the promised exit of its lift."""
-        owned: Set[int] = self._keeper.owned[wish.number]
-        return owned.union(wish.lift_exit) if wish.lift_exit else owned
+        owned: Set[int] = self._keeper.owned[request.number]
+        return owned.union(request.lift_exit) if request.lift_exit else owned
 
-    def look(self, wish: ReservationRequest, aim: int) -> Nodes:
+    def look(self, request: ReservationRequest, aim: int) -> Nodes:
         """
         Work out what a robot needs next; return the nodes that it gives back.
 
         aim: where it goes: to where it was told to, else to its own goal.
         """
-        report, keeper = wish.report, self._keeper
-        owned, wanted = keeper.owned[wish.number], report.wanted
-        told = (report.held, wanted, aim, keeper.last_seq[wish.number], len(owned))
-        if told == wish.told and not self._is_there(report):
-            wish.ahead_m = self.off_m(report.pose, wish.end)
+        report, keeper = request.report, self._keeper
+        owned, wanted = keeper.owned[request.number], report.wanted
+        told = (report.held, wanted, aim, keeper.last_seq[request.number], len(owned))
+        if told == request.told and not self._is_there(report):
+            request.ahead_m = self.off_m(report.pose, request.end)
             return ()
-        wish.told, wish.aim = None, aim
-        freed = tuple(owned.difference(report.held, wanted, wish.beside))
-        if (self._find(wish) and not (freed or wish.awaits or wish.lift_exit)
+        request.told, request.aim = None, aim
+        freed = tuple(owned.difference(report.held, wanted, request.beside))
+        if (self._find(request) and not (freed or request.awaits or request.lift_exit)
                 and owned.isdisjoint(wanted)):
-            wish.told = told
+            request.told = told
         return freed
 
     def _is_there(self, report: Report) -> bool:
@@ -77,42 +77,43 @@ class NextUnits:
         return (bool(report.wanted) and report.wanted[0] not in report.heir_of
                 and self.is_at(report.pose, report.wanted[0]))
 
-    def _find(self, wish: ReservationRequest) -> bool:
+    def _find(self, request: ReservationRequest) -> bool:
         """
         Find the end of a robot's base and the unit that follows.
 
         Return whether that follows from its nodes alone, wherever on them it is.
         """
-        report, owned = wish.report, self.allotted(wish)
+        report, owned = request.report, self.allotted(request)
         wanted = report.wanted
-        wish.count, wish.ahead_m, wish.next_unit, wish.awaits = 0, 0.0, (), ()
+        request.count, request.ahead_m, request.next_unit, request.awaits = 0, 0.0, (), ()
         if not report.held:
-            wish.end, wish.unit = -1, None
+            request.end, request.unit = -1, None
             return False
         if self._is_there(report):
-            wish.end, wish.unit, wish.next_unit = wanted[0], (1, wanted[0], 0.0), wanted[:1]
+            request.end, request.next_unit = wanted[0], wanted[:1]
+            request.unit = Unit(1, wanted[0], 0.0)
             return False
-        end = wish.end = self._units.start(report) if wanted else report.held[-1]
-        wish.ahead_m = self.off_m(report.pose, end)
-        self._next(wish)
-        by_pose = bool(wanted) and wish.unit is None
+        end = request.end = self._units.start(report) if wanted else report.held[-1]
+        request.ahead_m = self.off_m(report.pose, end)
+        self._next(request)
+        by_pose = bool(wanted) and request.unit is None
         if by_pose and self._turns_back(report):
-            wish.unit, wish.next_unit = (len(wanted), wanted[-1], 0.0), wanted
-        if self.leaves_route(wish):
-            wish.ahead_m, by_pose = 0.0, True  # it will not drive the rest of its base
-        while wish.next_unit and owned.issuperset(wish.next_unit):
-            self.go_on(wish)
-        awaited = self._keeper.awaited.get(wish.number)
-        while awaited and self.is_plain_ahead(wish) and (
-                wanted[wish.count] in owned or wanted[wish.count] in awaited):
-            self.step(wish, wanted[wish.count] in awaited)
+            request.unit, request.next_unit = Unit(len(wanted), wanted[-1], 0.0), wanted
+        if self.leaves_route(request):
+            request.ahead_m, by_pose = 0.0, True  # it will not drive the rest of its base
+        while request.next_unit and owned.issuperset(request.next_unit):
+            self.go_on(request)
+        awaited = self._keeper.awaited.get(request.number)
+        while awaited and self.is_plain_ahead(request) and (
+                wanted[request.count] in owned or wanted[request.count] in awaited):
+            self.step(request, wanted[request.count] in awaited)
         return not by_pose
 
-    def leaves_route(self, wish: ReservationRequest) -> bool:
+    def leaves_route(self, request: ReservationRequest) -> bool:
         """Return whether a robot asks for nodes that do not extend its base, as behind it."""
-        report = wish.report
+        report = request.report
         return bool(report.wanted and report.held) and (
-            wish.unit is not None and not wish.unit[2]
+            request.returns_to_node
             or report.safety in _SEES_SOMETHING and self._turns_back(report))
 
     def _turns_back(self, report: Report) -> bool:
@@ -124,42 +125,49 @@ class NextUnits:
         return (self.off_m(report.pose, a) + self.off_m(report.pose, b)
                 < self._units.edges[a, b][0] + AT_NODE_M)
 
-    def _next(self, wish: ReservationRequest) -> None:
+    def _next(self, request: ReservationRequest) -> None:
         """Find the unit that follows the base's end."""
-        wanted = wish.report.wanted
-        aim = wish.aim
-        if wish.lift_exit and wish.lift_exit[-1] in wanted[wish.count:]:
-            aim = wish.lift_exit[-1]  # the promised unit ends there, whatever the next stop is
-        wish.unit = self._units.unit(wish.end, wanted, wish.count, aim)
-        wish.next_unit = () if wish.unit is None else wanted[wish.count:wish.unit[0]]
+        wanted = request.report.wanted
+        aim = request.aim
+        if request.lift_exit and request.lift_exit[-1] in wanted[request.count:]:
+            aim = request.lift_exit[-1]  # the promised unit ends there, whatever the next stop is
+        request.unit = self._units.unit(request.end, wanted, request.count, aim)
+        request.next_unit = wanted[request.count:request.unit.stop] if request.unit else ()
 
-    def go_on(self, wish: ReservationRequest) -> None:
+    def go_on(self, request: ReservationRequest) -> None:
         """Count the next unit as part of the base."""
-        wish.count, wish.end, length_m = wish.unit
-        wish.ahead_m += length_m
-        self._next(wish)
+        request.count, request.end, length_m = request.unit
+        request.ahead_m += length_m
+        self._next(request)
 
-    def is_plain_ahead(self, wish: ReservationRequest) -> bool:
+    def enter(self, request: ReservationRequest, nodes: Nodes) -> None:
+        """Count the first nodes of the next unit, which are one lane, as part of the base."""
+        request.count += len(nodes)
+        request.ahead_m += self._units.edges[request.end, nodes[-1]][0]
+        request.end, request.next_unit = nodes[-1], request.next_unit[len(nodes):]
+
+    def is_plain_ahead(self, request: ReservationRequest) -> bool:
         """Return whether a robot's next street locks nothing but its two ends."""
-        way = (wish.end, *wish.next_unit[:1])
+        way = (request.end, *request.next_unit[:1])
         return (way in self._units.edges and not self._units.edges[way][1]
-                and self.edges_ahead(wish)[:1] == (way,))
+                and self.edges_ahead(request)[:1] == (way,))
 
-    def step(self, wish: ReservationRequest, as_heir: bool) -> None:
+    def step(self, request: ReservationRequest, as_heir: bool) -> None:
         """Count the next street, a plain one, as part of the base."""
-        way = (wish.end, wish.next_unit[0])
+        way = (request.end, request.next_unit[0])
         if as_heir:
-            wish.awaits += (way,)
-        wish.count, wish.end = wish.count + 1, way[1]
-        wish.ahead_m += self._units.edges[way][0]
-        self._next(wish)
+            request.awaits += (way,)
+        request.count, request.end = request.count + 1, way[1]
+        request.ahead_m += self._units.edges[way][0]
+        self._next(request)
 
-    def after_next(self, wish: ReservationRequest) -> Nodes:
+    def after_next(self, request: ReservationRequest) -> Nodes:
         """Return the nodes that a robot needs after its next unit, () if none are known."""
-        stop, end, _ = wish.unit
-        following = self._units.unit(end, wish.report.wanted, stop, wish.aim)
-        return () if following is None else wish.report.wanted[stop:following[0]]
+        stop, end, _ = request.unit
+        following = self._units.unit(end, request.report.wanted, stop, request.aim)
+        return () if following is None else request.report.wanted[stop:following.stop]
 
-    def edges_ahead(self, wish: ReservationRequest) -> Tuple[Tuple[int, int], ...]:
+    def edges_ahead(self, request: ReservationRequest) -> Tuple[Tuple[int, int], ...]:
         """Return the edges of a robot's next unit."""
-        return tuple(self._units.edges_of(wish.end, wish.report.wanted, wish.count, wish.unit[0]))
+        return tuple(self._units.edges_of(request.end, request.report.wanted, request.count,
+                                          request.unit.stop))

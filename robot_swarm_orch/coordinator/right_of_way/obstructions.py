@@ -10,7 +10,6 @@ like an idle one: driving up to the obstruction could take it into a one-way lan
 
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
-from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
@@ -35,10 +34,10 @@ class Obstructions:
 
     def __init__(self, site: Site, keeper: Keeper, units: Units,
                  requests: Mapping[int, ReservationRequest], restrictions: Restrictions,
-                 devices: Devices, manual: ManualMode):
-        """Look at what the traffic policy knows, as it changes."""
+                 manual: ManualMode):
+        """Keep the sources, which change from one decision to the next."""
         self._site, self._keeper, self._units, self._requests = site, keeper, units, requests
-        self._restrictions, self._devices, self._manual = restrictions, devices, manual
+        self._restrictions, self._manual = restrictions, manual
         self.robots: FrozenSet[int] = frozenset()
         self.nodes: Dict[int, int] = {}
         self._due_s = 0.0
@@ -87,7 +86,7 @@ class Obstructions:
             if 0 < area.robots_max <= len(inside):
                 nodes = {**dict.fromkeys(area.nodes, min(inside)), **nodes}
         nodes.update(keeper.blocked)
-        closed = self._devices.closed.union(keeper.shut_nodes), frozenset(keeper.shut_edges)
+        closed = self._restrictions.closed_nodes(), frozenset(keeper.shut_edges)
         if (nodes, closed) != (self.nodes, self._closed):
             self.nodes, self._closed, self._lanes, self._causes = nodes, closed, {}, {}
 

@@ -12,7 +12,7 @@ Robots that are already in each other's way wait for each other at once, whereve
 deadlock solver picks the place where they pass.
 """
 
-from typing import Callable, Dict, FrozenSet, Iterator, List, Mapping, Optional, Sequence, Tuple
+from typing import Callable, Dict, FrozenSet, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
@@ -36,8 +36,9 @@ class Oncoming:
         self._lanes, self._requests, self._claims = lanes, requests, claims
         self._known: Dict[int, Tuple[Tuple[int, int], List[Nodes]]] = {}
 
-    def obstacle(self, request: ReservationRequest, steps: Sequence[int]) -> Optional[Obstacle]:
-        """Return the robot that is to leave a single lane before this one takes some steps."""
+    def obstacle(self, request: ReservationRequest) -> Optional[Obstacle]:
+        """Return the robot that is to leave a single lane before this one gets its next unit."""
+        steps = request.next_unit
         if request.goal < 0 or self._lanes.nodes.isdisjoint(steps):
             return None
         first = self._goes_first(request)
@@ -45,8 +46,9 @@ class Oncoming:
             return Obstacle(request.goal, 'oncoming', first)
         for lane in self._ahead(request):
             if any(node in lane for node in steps):
-                for other in self._robots_in(lane, request):
-                    if not self._conflict(lane, request, other).isdisjoint(steps):
+                for other in map(self._requests.__getitem__, self._claims.in_the_way(lane)):
+                    if not (other is request or other.is_immobile
+                            or self._conflict(lane, request, other).isdisjoint(steps)):
                         return Obstacle(steps[0], 'oncoming', other.number)
         return None
 
@@ -75,13 +77,6 @@ class Oncoming:
         if known is None or known[0] != ends:
             known = self._known[request.number] = ends, self._lanes.between(*ends)
         return known[1]
-
-    def _robots_in(self, lane: Nodes,
-                   request: ReservationRequest) -> Iterator[ReservationRequest]:
-        """Yield the other robots whose base ends in a lane, the nearest first."""
-        for number in self._claims.in_the_way(lane):
-            if number != request.number and not self._requests[number].is_immobile:
-                yield self._requests[number]
 
     def _conflict(self, lane: Nodes, request: ReservationRequest,
                   other: ReservationRequest) -> FrozenSet[int]:

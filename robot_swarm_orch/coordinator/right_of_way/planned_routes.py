@@ -3,7 +3,7 @@
 """Predicts each robot's route from its base and horizon, for congestion and look-ahead."""
 
 from math import atan2
-from typing import Collection, Dict, Iterator, List, Tuple
+from typing import Collection, Iterator, List, Mapping, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
@@ -20,17 +20,17 @@ _ROBOTS_MAX = 2000
 class PlannedRoutes:
     """Reads the ways of robots off their reports."""
 
-    def __init__(self, site: Site, robot: RobotConfig, units: Units, survey: NextUnits,
-                 wishes: Dict[int, ReservationRequest]):
-        """Look at what the traffic policy knows, as it changes."""
+    def __init__(self, site: Site, robot: RobotConfig, units: Units, next_units: NextUnits,
+                 requests: Mapping[int, ReservationRequest]):
+        """Keep the sources, which change from one decision to the next."""
         self._site, self._robot, self._units = site, robot, units
-        self._survey, self._wishes = survey, wishes
+        self._next_units, self._requests = next_units, requests
 
     def edges(self) -> Iterator[List[Tuple[int, int]]]:
         """Yield, for each robot that drives, the edges that it is on and wants next."""
-        for wish in self._wishes.values():
-            if wish.report.held and wish.report.wanted:
-                yield self._edges_of(wish.report)
+        for request in self._requests.values():
+            if request.report.held and request.report.wanted:
+                yield self._edges_of(request.report)
 
     def _edges_of(self, report: Report) -> List[Tuple[int, int]]:
         held, wanted, edges_of = report.held, report.wanted, self._units.edges_of
@@ -48,11 +48,11 @@ class PlannedRoutes:
             return Ways()
         nodes: List[int] = []
         counts, starts_s = bytearray(), []
-        for wish in map(self._wishes.get, numbers):
-            way = [] if wish is None else self._nodes_of(wish.report)
+        for request in map(self._requests.get, numbers):
+            way = [] if request is None else self._nodes_of(request.report)
             nodes += way
             counts.append(len(way))
-            starts_s.append(self._start_s(wish.report, way) if wish and way else 0.0)
+            starts_s.append(self._start_s(request.report, way) if request and way else 0.0)
         return Ways(tuple(nodes), bytes(counts), tuple(starts_s))
 
     def _nodes_of(self, report: Report) -> List[int]:
@@ -72,7 +72,7 @@ class PlannedRoutes:
         if len(way) < 2 or way[0] == way[1]:
             return 0.0
         start_s = (speeding_up_s(report.speed_mps, robot.speed_mps, robot.acceleration_mps2)
-                   - self._survey.off_m(pose, way[0]) / robot.speed_mps)
+                   - self._next_units.off_m(pose, way[0]) / robot.speed_mps)
         if abs(report.speed_mps) < STILL_MPS:
             dx, dy = (self._site.xy[way[1]] - self._site.xy[way[0]]).tolist()
             start_s += abs(wrap_rad(atan2(dy, dx) - pose.yaw_rad)) / robot.yaw_rate_radps

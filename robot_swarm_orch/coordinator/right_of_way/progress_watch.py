@@ -14,6 +14,7 @@ from typing import Callable, Dict, Mapping, Set
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
+from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.types import Reason
 
 _VISITS, _SCHEDULED_VISITS = 3, 7
@@ -42,10 +43,11 @@ class _Journey:
 class ProgressWatch:
     """Follows every robot's journey."""
 
-    def __init__(self, requests: Mapping[int, ReservationRequest], waits: WaitGraph,
-                 waits_for_device: Callable[[int], bool]):
+    def __init__(self, graph: MoveGraph, requests: Mapping[int, ReservationRequest],
+                 waits: WaitGraph, waits_for_device: Callable[[int], bool]):
         """Watch the requests of the traffic policy as they change."""
-        self._requests, self._waits, self._waits_for_device = requests, waits, waits_for_device
+        self._graph, self._requests, self._waits = graph, requests, waits
+        self._waits_for_device = waits_for_device
         self._journeys: Dict[int, _Journey] = {}
         self._circling: Dict[int, int] = {}  # robot -> its most visits, from _VISITS on
 
@@ -79,25 +81,27 @@ class ProgressWatch:
         journey.visits.clear()
         self._circling.pop(robot, None)
 
-    def stalled(self, now_s: float, move_s: Callable[[int], float],
-                is_scheduled: bool = False) -> Set[int]:
+    def stalled(self, now_s: float, is_scheduled: bool = False) -> Set[int]:
         """
         Return the robots without progress.
 
-        move_s(robot): about how long its moves take [s]. is_scheduled: whether robots wait for
-        others' work on purpose, as no detour is quicker.
+        is_scheduled: whether robots wait for others' work on purpose, as no detour is quicker.
         """
         waited_s = {robot: for_s for robot, request in self._requests.items()
                     if (for_s := now_s - max(request.active_s, request.goal_s)) >= _QUIET_S
                     and request.goal >= 0 and request.report.wanted and request.report.held}
         starved = {robot for robot, for_s in waited_s.items()
-                   if for_s > _STARVED_S and for_s > _STARVED_S + _STARVED_MOVES * move_s(robot)}
+                   if for_s > _STARVED_S and for_s > self._starved_s(robot)}
         deadlocked = self._waits.stuck(waited_s, lambda robot: self._is_active(now_s, robot) or (
             is_scheduled and robot in self._requests
             and now_s - self._requests[robot].worked_s < _QUIET_S))
         return deadlocked | starved | {
             robot for robot, visits in self._circling.items()
             if robot in self._requests and (visits >= _SCHEDULED_VISITS or not is_scheduled)}
+
+    def _starved_s(self, robot: int) -> float:
+        moves = self._graph.moves_from(self._requests[robot].end)
+        return _STARVED_S + _STARVED_MOVES * max((move.time_s for move in moves), default=0.0)
 
     def _is_active(self, now_s: float, robot: int) -> bool:
         """Return whether a robot moves, is about to, works, or waits for a plan or device."""

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One robot's pending request for nodes, as stored by the leader's traffic control."""
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from math import inf
 from typing import Any, NamedTuple, Optional, Tuple
 
@@ -13,10 +13,13 @@ from robot_swarm_orch.types import Nodes, Report
 _TURNED_RAD = 0.1
 """A robot whose heading has changed by this much is turning; less may be noise [rad]."""
 
+_FRESH_S = 1.0
+"""A report is fresh for this long [s]."""
+
 
 class Obstacle(NamedTuple):
     """
-    What keeps a robot from a node that it needs next: one word for each rule of the policy.
+    What keeps a robot from a node that it needs next: one word for each check of a grant.
 
     kind: `held` by `holder`, `blocked` by its body, or `promised` to it; `shut` by people, or the
     street to it; in an `area` that is full; `barred` to robots of its kind; `paused`, the robot or
@@ -31,49 +34,40 @@ class Obstacle(NamedTuple):
     holder: Optional[int] = None
 
 
+@dataclass(eq=False, slots=True)
 class ReservationRequest:
-    """
-    What a robot wants, from its newest report.
+    """What a robot wants, from its newest report; a node of -1 means none."""
 
-    front, since_s: its next node, and since when. count: how many of the wanted nodes it has been
-    given. end: the node where its base ends, those included; ahead_m: the way to there. unit,
-    next_unit: the unit that it needs next, as from `Units.unit` and as nodes, () if none.
-    obstacle: what kept it from more when that was decided last (Obstacle), None if nothing did.
-    moved_s: when it was last seen to move. goal, goal_s: where it goes, and since when. aim: where
-    it goes now, by its own goal or as it was told to. told: what end and unit follow from, None if
-    they have to be found anew (`next_units.py`). awaits: (from, to) of the streets up to `end`
-    that lead to a node whose heir it is. active_s: when it was last seen to drive or turn.
-    is_at_work: whether it works at a place or is about to, so that it is not to be moved;
-    worked_s: when that was last so.
-    is_immobile: whether it cannot drive. cut_off: the obstruction that leaves no route to its
-    goal; meanwhile `goal` is -1, as of an idle robot (`obstructions.py`).
-    beside, wanted_beside: its nodes for passing, which `report` leaves out, and those it lacks.
-    """
+    number: int
+    report: Any = None  # without the nodes `beside`
+    heard_s: float = 0.0
+    priority: int = 0
+    front: int = -1  # the first node that it wants
+    since_s: float = 0.0  # since when it wants that
+    goal: int = -1  # none while it is `cut_off`, so that it makes way like an idle robot
+    goal_s: float = 0.0  # since when it has that goal
+    moved_s: float = 0.0  # when it last drove
+    active_s: float = 0.0  # when it last drove or turned
+    _yaw_rad: float = 0.0  # its heading then
+    is_at_work: bool = False  # at a place, or about to be, so that it is not to be moved
+    worked_s: float = -inf  # when that was last so
+    beside: Nodes = ()  # the nodes beside its route, for passing
+    wanted_beside: Nodes = ()  # those of them that it lacks
 
-    __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
-                 'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
-                 'told', 'awaits', 'active_s', 'is_at_work', 'is_immobile', 'cut_off', '_yaw_rad',
-                 'worked_s', 'lift_exit', 'beside', 'wanted_beside')
+    # Its base, and the unit that follows (`next_units.py`).
+    aim: int = -1  # where it is to stop next
+    count: int = 0  # how many of the wanted nodes are part of the base
+    end: int = -1
+    ahead_m: float = 0.0  # the distance to `end`
+    awaits: Tuple[Tuple[int, int], ...] = ()  # the base's lanes to nodes whose next holder it is
+    lift_exit: Nodes = ()  # promised, and part of the base (`lift_exits.py`)
+    unit: Any = None  # a Unit, or None
+    next_unit: Nodes = ()  # the nodes of `unit`
+    told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None  # the inputs of these; None: stale
 
-    def __init__(self, number: int):
-        """Know nothing yet but whose it is."""
-        self.number = number
-        self.report: Any = None
-        self.heard_s = self.since_s = self.ahead_m = self.moved_s = self.goal_s = 0.0
-        self.active_s = self._yaw_rad = 0.0
-        self.worked_s = -inf
-        self.priority = self.count = 0
-        self.front = self.end = self.goal = self.aim = -1
-        self.is_at_work = self.is_immobile = False
-        self.cut_off: Optional[Obstacle] = None
-        self.unit: Any = None
-        self.told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None
-        self.obstacle: Optional[Obstacle] = None
-        self.next_unit: Nodes = ()
-        self.lift_exit: Nodes = ()  # promised, and part of its base (`lift_exits.py`)
-        self.beside: Nodes = ()
-        self.wanted_beside: Nodes = ()
-        self.awaits: Tuple[Tuple[int, int], ...] = ()
+    obstacle: Optional[Obstacle] = None  # why the last decision granted no more
+    is_immobile: bool = False  # it cannot drive (`obstructions.py`)
+    cut_off: Optional[Obstacle] = None  # the obstruction that leaves no route to its goal
 
     @property
     def needs(self) -> Nodes:
@@ -84,6 +78,15 @@ class ReservationRequest:
     def stays(self) -> bool:
         """Return whether the robot will not drive on, whatever it wants."""
         return self.is_immobile or self.cut_off is not None and self.aim == self.report.goal
+
+    @property
+    def returns_to_node(self) -> bool:
+        """Return whether the next unit is no lane ahead, but gets the robot back onto a node."""
+        return self.unit is not None and not self.unit.length_m
+
+    def is_fresh(self, now_s: float) -> bool:
+        """Return whether the robot has reported recently."""
+        return now_s - self.heard_s < _FRESH_S
 
     def set_cut_off(self, now_s: float, obstacle: Optional[Obstacle]) -> None:
         """Note what cuts the robot off from its goal; None if nothing does."""
@@ -96,7 +99,7 @@ class ReservationRequest:
         """Return the kind of the robot's obstacle, '' if it has none."""
         return '' if self.obstacle is None else self.obstacle.kind
 
-    def hear(self, now_s: float, report: Report, priority: int, awaits_work: bool = False) -> None:
+    def receive(self, now_s: float, report: Report, priority: int, awaits_work: bool) -> None:
         """Note the newest report of the robot's present incarnation."""
         if report.passing_nodes or self.beside:
             report = self._without_passing_nodes(report)
@@ -113,6 +116,8 @@ class ReservationRequest:
         front = report.wanted[0] if report.wanted else -1
         if front != self.front:
             self.front, self.since_s = front, now_s
+        if self.end < 0 and len(report.held) == 1:
+            self.end, = report.held  # so that the first allocation finds a schedule in force
 
     def _without_passing_nodes(self, report: Report) -> Report:
         """Note the nodes beside the route, and return the report of the route alone."""

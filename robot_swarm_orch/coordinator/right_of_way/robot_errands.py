@@ -114,7 +114,8 @@ class RobotErrands:
                    for node in self._requests[robot].report.held}
         return Floor(closed,
                      frozenset(one for one in delays.items() if waiting.isdisjoint(one[0])),
-                     board.barred(now_s, site), board.closed(now_s, site), situation.people(now_s))
+                     board.barred(now_s, site), board.closed(now_s, site),
+                     board.people(now_s, site))
 
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
                 shut: FrozenSet[Lane]) -> Errand:

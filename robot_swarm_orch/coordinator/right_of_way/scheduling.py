@@ -1,18 +1,18 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Runs the schedule for the leader: keeps it up to date, and grants nodes in its order.
+Keeps the schedule up to date, from which `schedule_policy.py` grants nodes.
 
 The schedule is *in force* from when nearly every robot has a route in it. Robots are then sent
 these routes as advice. One that waits at an obstacle is only late. One that cannot drive, or backs
 out of a lane, leaves the schedule, and the others are planned around it. The schedule ends if
 robots stall or find no route, if the planner does not answer, and while an alarm clears escape
-routes. Robots then plan for themselves under the other traffic rules.
+routes. Robots then plan for themselves (`rule_policy.py`).
 Nothing is replicated: a new leader starts from the robots' bases.
 """
 
 from itertools import islice, pairwise
-from math import dist, inf, isfinite
+from math import inf, isfinite
 from typing import (
     Callable, Collection, Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple)
 
@@ -50,8 +50,8 @@ _RESUME_S = 0.5
 _BACKING_S = 15.0
 """A robot that was granted a one-way lane backwards asks for the next within this time [s]."""
 
-_OWN_CHOICE_S = 3.0
-"""A robot that has waited at an obstacle for this long gets no route, so it can turn back [s]."""
+Row = Tuple[int, int, Nodes, Nodes]
+"""A change of reservations: the robot, its report's number, the nodes it keeps and is granted."""
 
 
 class ScheduleInputs(NamedTuple):
@@ -66,7 +66,7 @@ class ScheduleInputs(NamedTuple):
 
 
 class Scheduling:
-    """The schedule of one leader on one version of the site."""
+    """The newest schedule, in `plans`, and the `bases` of the robots in it."""
 
     def __init__(self, inputs: Optional[ScheduleInputs],
                  requests: Mapping[int, ReservationRequest], situation: Situation,
@@ -76,7 +76,6 @@ class Scheduling:
         self._errands = inputs and RobotErrands(inputs.moves, requests, situation, restrictions,
                                                 inputs.itinerary)
         self._restrictions = restrictions
-        self._lifts = [device for device in situation.site.devices if device.is_lift]
         self.is_possible = inputs is not None
         self.reset()
 
@@ -84,9 +83,9 @@ class Scheduling:
         """Forget the schedule, and all that was worked out for it."""
         if inputs := self._inputs:
             open_moves = OpenMoves(inputs.moves)
-            self._plans = PlanRequests(open_moves, inputs.runner)
+            self.plans = PlanRequests(open_moves, inputs.runner)
             self._estimates = Estimates(open_moves, inputs.show_life)
-        self._bases: Dict[int, Base] = {}
+        self.bases: Dict[int, Base] = {}
         self._planned_for: object = None
         self._now_s = self._asked_s = self._resumes_s = -inf
         self._period_s, self._has_strayed, self._is_urgent = _PERIOD_S, False, False
@@ -98,13 +97,13 @@ class Scheduling:
     def suspend(self, now_s: float) -> None:
         """End the schedule, and find no other for a while."""
         self.is_in_force, self._resumes_s = False, now_s + _RESUME_S
-        self._plans.cancel()
+        self.plans.cancel()
         self._keep_only(())
 
     def _keep_only(self, robots: Collection[int]) -> None:
-        for robot in self._bases.keys() - robots:
-            del self._bases[robot]
-            self._plans.drop(robot)
+        for robot in self.bases.keys() - robots:
+            del self.bases[robot]
+            self.plans.drop(robot)
 
     def advance(self, now_s: float) -> None:
         """Take in the newest reports and plan; called before anything is granted."""
@@ -122,30 +121,30 @@ class Scheduling:
         self._keep_only(robots)
         for robot in robots:
             self._follow(now_s, robot)
-        if self._plans.receive(must_fit=self.is_in_force):
+        if self.plans.receive(must_fit=self.is_in_force):
             self._judge(now_s)
-        elif now_s - self._plans.wanted_s >= self._patience_s:
+        elif now_s - self.plans.wanted_s >= self._patience_s:
             self.is_in_force = False
 
-    def ask_for_plan(self, now_s: float, rows: Sequence[Tuple[int, int, Nodes, Nodes]]) -> None:
+    def ask_for_plan(self, now_s: float, rows: Sequence[Row]) -> None:
         """Take in the grants of a decision, and begin the next plan if that is due."""
-        if self._errands is None or self._now_s != now_s or not self._bases:
+        if self._errands is None or self._now_s != now_s or not self.bases:
             return
         for robot, _, _, grant in rows:
-            if grant and robot in self._bases:
+            if grant and robot in self.bases:
                 self._follow(now_s, robot, grant)
-        goals = {robot: self._requests[robot].goal for robot in self._bases}
-        floor = self._errands.floor(now_s, self._bases)
+        goals = {robot: self._requests[robot].goal for robot in self.bases}
+        floor = self._errands.floor(now_s, self.bases)
         state = goals, floor, frozenset(self._situation.keeper.shut_edges)
         if self._has_strayed or state != self._planned_for:
             self._planned_for, self._has_strayed, self.has_news = state, False, True
             if self.is_in_force:
                 self._is_urgent, self._period_s = True, _PERIOD_S
-        is_due = (self._is_urgent or self.is_in_force and self._plans.is_outdated
+        is_due = (self._is_urgent or self.is_in_force and self.plans.is_outdated
                   or now_s + 1e-3 >= self._asked_s + self._period_s)
-        if is_due and self._plans.may_ask(now_s):
+        if is_due and self.plans.may_ask(now_s):
             self._asked_s, self._is_urgent = now_s, False
-            if self._plans.ask(now_s, self._errands.of(now_s, self._bases), floor):
+            if self.plans.ask(now_s, self._errands.of(now_s, self.bases), floor):
                 self._judge(now_s)
 
     def _able_of(self, now_s: float, robots: Sequence[int]) -> List[int]:
@@ -188,18 +187,18 @@ class Scheduling:
         """Extend a robot's base by what it was granted; drop its route if it has left that."""
         situation, request = self._situation, self._requests[robot]
         owned = situation.allotted(robot).union(granted, situation.keeper.awaited.get(robot, ()))
-        base = self._bases.get(robot)
+        base = self.bases.get(robot)
         rests_at = situation.rests_at(robot) if owned.isdisjoint(request.report.wanted) else None
         if base is not None:
             base.nodes = owned
-            while (move := next(self._run(robot), None)) and move.locks <= owned:
-                base.extend(self._plans.granted(robot))
+            while (move := next(self.moves_of(robot), None)) and move.locks <= owned:
+                base.extend(self.plans.granted(robot))
         end = request.end if rests_at is None else rests_at
         if base is None or base.node != end and (
                 not self.is_in_force or rests_at is not None or base.node not in owned):
-            base = self._bases[robot] = Base(now_s, end, request.report.held)
+            base = self.bases[robot] = Base(now_s, end, request.report.held)
             base.nodes, self._has_strayed = owned, True
-            self._plans.drop(robot)
+            self.plans.drop(robot)
         if rests_at is not None and base.behind:
             base.behind, base.moves, self.has_news = [], [], True
         while base.moves and base.moves[0].end not in owned:
@@ -211,20 +210,20 @@ class Scheduling:
 
     @property
     def _patience_s(self) -> float:
-        return max(_PATIENCE_S, _PATIENCE_PER_ROBOT_S * len(self._bases))
+        return max(_PATIENCE_S, _PATIENCE_PER_ROBOT_S * len(self.bases))
 
     def _judge(self, now_s: float) -> None:
         """Decide whether a new plan is in force, and when the next is due."""
-        plan = self._plans.plan
-        self._estimates.update(self._plans.snapshot, plan)
+        plan = self.plans.plan
+        self._estimates.update(self.plans.snapshot, plan)
         self.has_news = True
         self._period_s = _PERIOD_S if plan.has_improved else min(2.0 * self._period_s,
                                                                  _PERIOD_MAX_S)
-        self._trouble_s = {robot: self._trouble_s.get(robot, now_s) for robot in self._bases
+        self._trouble_s = {robot: self._trouble_s.get(robot, now_s) for robot in self.bases
                            if self._lacks_route(robot)}
         waits_s = [now_s - since_s for robot, since_s in self._trouble_s.items()
                    if not self._requests[robot].is_at_work]
-        spared = int(_LOST_SHARE * len(self._bases))
+        spared = int(_LOST_SHARE * len(self.bases))
         if (now_s - self._asked_s >= self._patience_s
                 or sum(wait_s >= self._patience_s for wait_s in waits_s) > spared
                 or max(waits_s, default=0.0) >= _LOST_S
@@ -232,31 +231,31 @@ class Scheduling:
             self.is_in_force = False
             return
         self.is_in_force |= len(self._trouble_s) <= spared
-        if self._trouble_s or self._plans.strayed:
+        if self._trouble_s or self.plans.strayed:
             self._period_s = 0.5 * _PERIOD_S
 
     def _lacks_route(self, robot: int) -> bool:
         """Return whether a robot needs a route that the plan does not have."""
-        plan, site = self._plans.plan, self._situation.site
-        request, node = self._requests[robot], self._bases[robot].node
+        plan, site = self.plans.plan, self._situation.site
+        request, node = self._requests[robot], self.bases[robot].node
         if robot in plan.without_route or node in site.guards:
             return True
-        if robot in self._plans.strayed:
+        if robot in self.plans.strayed:
             # Under the rules some always do, so they must not keep a schedule from beginning.
             return self.is_in_force
-        if self._plans.schedule.route(robot) or request.goal in (-1, node):
+        if self.plans.schedule.route(robot) or request.goal in (-1, node):
             return False
         return node in site.escape or (robot in plan.cut_off and not self.closure(robot)
                                        and request.count < len(request.report.wanted))
 
     def awaits_route(self, robot: int) -> bool:
         """Return whether a robot stands because the planner is still looking for its route."""
-        return self.is_in_force and (robot in self._trouble_s or self._plans.is_outdated)
+        return self.is_in_force and (robot in self._trouble_s or self.plans.is_outdated)
 
     def closure(self, robot: int) -> Optional[Obstacle]:
         """Return what people have closed or paused, if that cuts a robot off from its goal."""
         keeper, site = self._situation.keeper, self._situation.site
-        for lane in pairwise(self._plans.plan.cut_off.get(robot, ())):
+        for lane in pairwise(self.plans.plan.cut_off.get(robot, ())):
             for node in (lane[1], *site.lock_set(*lane)):
                 if lane in keeper.shut_edges or node in keeper.shut_nodes:
                     return Obstacle(node, 'shut')
@@ -264,18 +263,18 @@ class Scheduling:
                     return Obstacle(node, 'paused')
         return None
 
-    def _run(self, robot: int) -> Iterator[TimedMove]:
+    def moves_of(self, robot: int) -> Iterator[TimedMove]:
         """
         Yield the moves that a robot can be sent as one route.
 
         They end at its goal, and before it turns back. They also end before a node that it would
         keep for itself although another robot is to have it in between.
         """
-        base, request = self._bases[robot], self._requests[robot]
+        base, request = self.bases[robot], self._requests[robot]
         if base.is_detained(self._now_s, request):
             return
         passed = {*base.behind, base.node}
-        schedule, locked = self._plans.schedule, dict.fromkeys(base.nodes, 0)
+        schedule, locked = self.plans.schedule, dict.fromkeys(base.nodes, 0)
         for move in islice(schedule.route(robot), ROUTE_MOVES):
             if not passed.isdisjoint(move.path[1:]):
                 return
@@ -290,55 +289,9 @@ class Scheduling:
 
     def leads(self, robot: int) -> bool:
         """Return whether a robot is granted nodes by the schedule; not one that cannot drive."""
-        return self.is_in_force and robot in self._bases
+        return self.is_in_force and robot in self.bases
 
     def estimates_for(self, robot: int) -> Optional[Estimates]:
         """Return the estimates of the plan that leads a robot."""
-        is_planned = self.leads(robot) and robot in self._plans.snapshot.errands
+        is_planned = self.leads(robot) and robot in self.plans.snapshot.errands
         return self._estimates if is_planned else None
-
-    def lift_calls(self) -> Dict[int, float]:
-        """Return the node at which each lift is entered next, and when that robot sets out [s]."""
-        calls: Dict[int, float] = {}
-        for lift in self._lifts if self.is_in_force else ():
-            for robot in self._plans.schedule.queue(lift.levels[0][1])[:1]:
-                calls.update(islice((
-                    (node, depart_s) for move, depart_s in self._plans.schedule.timed_route(robot)
-                    for node in move.path if node in lift.nodes), 1))
-        return calls
-
-    def next_stop(self, robot: int, default: int) -> int:
-        """Return where a robot's next move ends; `default` if it has none."""
-        move = next(self._run(robot), None)
-        return default if move is None else move.end
-
-    def refusal(self, robot: int, nodes: Collection[int], first: int) -> Optional[Obstacle]:
-        """Return why a robot may not reserve some nodes now; first: the one that it wants next."""
-        move = next(self._run(robot), None)
-        if move is None:
-            return self.closure(robot) or Obstacle(first, 'turn')
-        if not self._plans.is_current(robot, self._requests[robot].goal):
-            return Obstacle(first, 'turn')
-        for resource, _ in move.holds:
-            if (other := self._plans.schedule.queue(resource)[0]) != robot:
-                return Obstacle(move.path[1], 'turn', other)
-        wanted = set(nodes).difference(self._bases[robot].nodes)
-        return None if nodes and wanted <= move.locks else Obstacle(first, 'turn')
-
-    def may_follow(self, robot: int, nodes: Nodes) -> bool:
-        """Return whether a move is one node that its owner passes; a long wait is declined."""
-        site, owner = self._situation.site, self._situation.keeper.owner.get(nodes[0], -1)
-        if not (len(nodes) == 1 and self.leads(robot) and self.leads(owner)):
-            return False
-        pose = self._requests[owner].report.pose
-        return dist((pose.x_m, pose.y_m), site.xy[nodes[0]].tolist()) < site.clearance_m
-
-    def routes(self) -> Dict[int, Nodes]:
-        """Return the route of each robot that drives or is to, from the end of its base."""
-        routes = {robot: (base.node, *(node for move in self._run(robot)
-                                       for node in move.path[1:]))
-                  for robot, base in self._bases.items()
-                  if self._now_s - self._requests[robot].moved_s < _OWN_CHOICE_S
-                  or self._situation.obstacle_wait_s(robot) is None}
-        return {robot: route for robot, route in routes.items()
-                if len(route) > 1 or self._bases[robot].behind}

@@ -1,12 +1,11 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Describes the fleet's current state to the deadlock solver."""
+"""Describes the fleet's current state to the deadlock solver and the schedule."""
 
 from collections import Counter
 from typing import Callable, Dict, FrozenSet, Iterable, Mapping, Optional, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
@@ -17,7 +16,7 @@ from robot_swarm_orch.routing.deadlock_solver import Problem
 from robot_swarm_orch.routing.move_graph import Lane, MoveGraph
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.site import PlaceKind
-from robot_swarm_orch.types import Reason
+from robot_swarm_orch.types import Nodes, Reason
 
 _SILENT_S = 3.0
 """A robot whose last report is older than this is not asked to move [s]."""
@@ -37,11 +36,11 @@ class Situation:
 
     def __init__(self, graph: MoveGraph, keeper: Keeper,
                  requests: Mapping[int, ReservationRequest], units: NextUnits,
-                 restrictions: Restrictions, devices: Devices, manual: ManualMode,
+                 restrictions: Restrictions, manual: ManualMode,
                  obstacles: ObstacleBoard, config: CoordinatorConfig, obstructions: Obstructions):
         """Keep the sources."""
         self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
-        self._restrictions, self._devices, self._manual = restrictions, devices, manual
+        self._restrictions, self._manual = restrictions, manual
         self.site, self.obstacles, self.obstructions = graph.site, obstacles, obstructions
         self._unwelcome = graph.site.escape.union(
             (graph.site.places[name].node for name in graph.site.stations),
@@ -54,14 +53,17 @@ class Situation:
 
     def rests_at(self, robot: int) -> Optional[int]:
         """Return the node on which a robot stands, if it has reserved no way on."""
-        request, guards = self._requests[robot], self._graph.site.guards
+        request = self._requests[robot]
         report, owned = request.report, self.allotted(robot)
         if request.moved_s >= request.heard_s or not owned.isdisjoint(report.wanted):
             return None
         node = self._units.held_node_below(report)
-        if node is None or len(report.held) == 1:
-            return node
-        return node if node in guards and guards[node].cabin.issuperset(report.held) else None
+        return node if node is not None and self.is_one_place(report.held, node) else None
+
+    def is_one_place(self, held: Nodes, node: int) -> bool:
+        """Return whether some nodes are only one node, or the lift's cabin that it is part of."""
+        guards = self.site.guards
+        return held == (node,) or node in guards and guards[node].cabin.issuperset(held)
 
     def waits_with_partial_lane(self, now_s: float, robot: int) -> Optional[int]:
         """
@@ -73,8 +75,8 @@ class Situation:
         report = request.report
         if (len(report.held) < 2 or now_s - request.active_s < _PARTIAL_LANE_S
                 or report.safety != Reason.AUTHORITY or request.obstacle is None or report.heir_of
-                or not self._graph.site.guards.keys().isdisjoint(report.held)
-                or self._graph.site.free_zone_at(report.held[0]) is not None):
+                or not self.site.guards.keys().isdisjoint(report.held)
+                or self.site.free_zone_at(report.held[0]) is not None):
             return None
         return self._units.held_node_below(report)
 
@@ -94,7 +96,7 @@ class Situation:
 
     def waits_for_device(self, robot: int) -> bool:
         """Return whether a robot waits for a door or a lift, or is on its way through one."""
-        request, guards = self._requests[robot], self._graph.site.guards
+        request, guards = self._requests[robot], self.site.guards
         return bool(guards) and (
             request.waits_at == 'device'
             or request.end not in guards and not guards.keys().isdisjoint(request.report.held)
@@ -102,7 +104,7 @@ class Situation:
 
     def goes_to_charge(self, robot: int) -> bool:
         """Return whether a robot's goal is a charger."""
-        place = self._graph.site.place_at(self._requests[robot].goal)
+        place = self.site.place_at(self._requests[robot].goal)
         return place is not None and place.kind == PlaceKind.CHARGER
 
     def is_urgent(self, robot: int) -> bool:
@@ -113,9 +115,8 @@ class Situation:
 
     def closed_nodes(self) -> Set[int]:
         """Return the nodes that are closed to every robot."""
-        keeper = self.keeper
-        return {*keeper.shut_nodes, *keeper.blocked, *self._manual.holder, *self._devices.closed,
-                *self._restrictions.paused_nodes(), *self.obstructions.nodes}
+        return {*self._restrictions.closed_nodes(), *self._restrictions.paused_nodes(),
+                *self.keeper.blocked, *self._manual.holder, *self.obstructions.nodes}
 
     def closed_lanes(self, now_s: float) -> FrozenSet[Lane]:
         """Return the lanes that people have closed, or on which robots see a lasting obstacle."""
@@ -140,10 +141,6 @@ class Situation:
         """Return whether a robot waits for something other than robots: a device or obstacle."""
         return self.waits_for_device(robot) or self.obstacle_wait_s(robot) is not None
 
-    def people(self, now_s: float) -> Mapping[int, float]:
-        """Return the cost of entering each node near which robots have seen a person [s]."""
-        return self.obstacles.people(now_s, self.site)
-
     def problem(self, now_s: float, first: int, horizon: int, reserved: Iterable[int],
                 busy: FrozenSet[int], estimate_s: Callable[[int], float]) -> Optional[Problem]:
         """
@@ -163,7 +160,7 @@ class Situation:
             for area in {area for node in keeper.owned[robot] for area in graph.areas_at(node)}:
                 taken[area] += 1
         barred = {robot: self.obstructions.barred_to(robot) for robot in positions
-                  } if graph.site.only or graph.site.deep_lanes or self.obstructions.nodes else {}
+                  } if self.site.only or self.site.deep_lanes or self.obstructions.nodes else {}
         return Problem(positions, first, self._requests[first].goal, barred, closed,
                        self.closed_lanes(now_s), taken, horizon, estimate_s,
                        self._unwelcome.union(one.goal for one in self._requests.values()),

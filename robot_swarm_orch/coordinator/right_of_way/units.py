@@ -1,28 +1,42 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Units of a route: what the leader gives a robot at once, found in the nodes that it wants.
+Finds the units of a route, which are granted whole, among the nodes that a robot requests.
 
-A robot wants the nodes of its route, each after what else its edge locks. So the leader has to
-find out which of them are steps of the route and which are only locked beside it.
+A unit is the next lane with all that it locks. If that ends on a junction, the unit goes on to a
+node where waiting blocks no cross traffic. A request lists each node of the route after the nodes
+that its lane locks beside it, without saying which are which.
 """
 
+from typing import Dict, Iterable, List, NamedTuple, Optional, Tuple
+
 import numpy as np
+from robot_swarm_orch.routing.move_graph import Lane
 from robot_swarm_orch.routing.single_lanes import SingleLanes
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.escape_routes import CROSSING_NODES
 from robot_swarm_orch.site.lock_sets import BESIDE_MAX
+from robot_swarm_orch.types import Nodes, Report
 from robot_swarm_orch.util.graphs import breadth_first
+
+
+class Unit(NamedTuple):
+    """The wanted nodes before the index `stop`, which take a robot to the node `end`."""
+
+    stop: int
+    end: int
+    length_m: float
 
 
 class Units:
     """The edges of a site, and the units that wanted nodes make on them."""
 
-    def __init__(self, site):
+    def __init__(self, site: Site):
         """Read the site once."""
         self.junction = [site.is_junction(n) for n in range(site.node_count)]
         self._escape = site.escape
         self.single_lanes = SingleLanes(site)
-        self.edges = {}  # (a, b) -> (length [m], nodes locked beside)
+        self.edges: Dict[Lane, Tuple[float, Nodes]] = {}  # length [m], nodes locked beside
         for a in range(site.node_count):
             for b in site.successors[a]:
                 extras = tuple(n for n in site.lock_set(a, b) if n not in (a, b))
@@ -35,27 +49,23 @@ class Units:
         self._beside = np.array([(self.numbers[edge], node) for edge in self.edges
                                  for node in self.edges[edge][1]], dtype=int).reshape(-1, 2)
 
-    def lanes_without(self, nodes, lanes, taken):
+    def lanes_without(self, nodes: Iterable[int], lanes: Iterable[Lane],
+                      taken: Iterable[int]) -> np.ndarray:
         """Return all lanes as rows (from, to), but those into `nodes` or locking a `taken` one."""
         is_open = ~np.isin(self._lanes[:, 1], [*nodes, *taken])
         is_open[[self.numbers[lane] for lane in lanes if lane in self.numbers]] = False
         is_open[self._beside[np.isin(self._beside[:, 1], list(taken)), 0]] = False
         return self._lanes[is_open]
 
-    def start(self, report):
+    def start(self, report: Report) -> int:
         """Return the held node from which the wanted nodes go on: as a rule the last one."""
         end = report.held[-1]
         if (end, report.wanted[0]) in self.edges:
             return end
-        for node in reversed(report.held):
-            if self._begins_lane(node, report.wanted):
-                return node
-        for node in reversed(report.held):
-            if self._has_edge(node, report.wanted):
-                return node
-        return end
+        return next((node for fits in (self._begins_lane, self._has_edge)
+                     for node in reversed(report.held) if fits(node, report.wanted)), end)
 
-    def _begins_lane(self, node, wanted):
+    def _begins_lane(self, node: int, wanted: Nodes) -> bool:
         """Return whether the wanted nodes begin with what one lane from a node locks."""
         for index, after in enumerate(wanted[:self._beside_max + 1]):
             edge = self.edges.get((node, after))
@@ -63,15 +73,13 @@ class Units:
                 return True
         return False
 
-    def _has_edge(self, node, wanted):
-        edge = (node, wanted[0])
-        return edge in self.edges or (
-            self._has_extras and any((node, after) in self.edges
-                                     for after in wanted[1:self._beside_max + 1]))
+    def _has_edge(self, node: int, wanted: Nodes) -> bool:
+        count = self._beside_max + 1 if self._has_extras else 1
+        return any((node, after) in self.edges for after in wanted[:count])
 
-    def unit(self, end, wanted, start, goal):
+    def unit(self, end: int, wanted: Nodes, start: int, goal: int) -> Optional[Unit]:
         """
-        Return (stop, node, length [m]) of the unit `wanted[start:stop]` that ends at `node`.
+        Return the unit that begins at the node `end`, with `wanted[start]`.
 
         None if the wanted nodes end before the unit does. One that leads into an escape route ends
         there only where the robot has to go, or where it is far to the other side.
@@ -88,17 +96,17 @@ class Units:
             end = node
             if not self.junction[node] or node == goal:
                 if node == goal or not (is_out and node in self._escape):
-                    return index + 1, node, length_m
-                first = first or (index + 1, node, length_m)
+                    return Unit(index + 1, node, length_m)
+                first = first or Unit(index + 1, node, length_m)
             inside += node in self._escape
             if first and inside > CROSSING_NODES:
                 break
         if first is None and length_m and self._has_extras:
             stop = self._stop_for(goal, begin, wanted, start)
-            return (stop, goal, length_m) if stop else None
+            return Unit(stop, goal, length_m) if stop else None
         return first
 
-    def _stop_for(self, goal, begin, wanted, start):
+    def _stop_for(self, goal: int, begin: int, wanted: Nodes, start: int) -> int:
         """
         Return how many of the wanted nodes take a robot to its goal, 0 if they don't.
 
@@ -108,14 +116,14 @@ class Units:
         for stop in range(least, len(wanted) + 1):
             nodes, later = {*wanted[:stop], goal}, frozenset(wanted[stop:])
 
-            def onward(node):
+            def onward(node: int) -> List[int]:
                 return [after for after in nodes if (node, after) in self.edges
                         and later.isdisjoint(self.edges[node, after][1])]
             if goal in breadth_first(onward(begin), onward):
                 return stop
         return 0
 
-    def _is_extra(self, end, wanted, index):
+    def _is_extra(self, end: int, wanted: Nodes, index: int) -> bool:
         """Return whether a wanted node is only locked on the way to one of the nodes behind it."""
         node = wanted[index]
         for after in wanted[index + 1:index + 1 + self._beside_max]:
@@ -124,7 +132,7 @@ class Units:
                 return True
         return False
 
-    def edges_of(self, end, wanted, start, stop):
+    def edges_of(self, end: int, wanted: Nodes, start: int, stop: int) -> List[Lane]:
         """Return the edges (from, to) of a unit `wanted[start:stop]` that begins at `end`."""
         edges = []
         for index in range(start, stop):

@@ -9,9 +9,8 @@ stores nothing: its edges follow from the requests, and from the claims of the l
 
 from functools import cache
 from itertools import takewhile
-from typing import Callable, Collection, Iterable, List, Mapping, Optional, Set, Tuple
+from typing import Callable, Collection, List, Mapping, Optional, Set, Tuple
 
-from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
@@ -24,10 +23,10 @@ Waits = Mapping[int, Collection[int]]
 class WaitGraph:
     """The graph of one leader; `is_new` until that has had time to hear every robot."""
 
-    def __init__(self, requests: Mapping[int, ReservationRequest], claims: Claims, areas: Areas,
+    def __init__(self, requests: Mapping[int, ReservationRequest], claims: Claims,
                  units: NextUnits):
-        """Look at what the traffic policy knows, as it changes."""
-        self._requests, self._claims, self._areas, self._units = requests, claims, areas, units
+        """Keep the sources, which change from one decision to the next."""
+        self._requests, self._claims, self._units = requests, claims, units
         self.is_new = True
 
     def waits_for(self, robot: int, resting: Optional[Collection[int]] = None) -> List[int]:
@@ -48,7 +47,7 @@ class WaitGraph:
                                                         claims.promised.get(node))
                   if other is not None and other != robot]
         if not others:
-            inside = self._areas.robots_in(self._areas.closed_to(robot, needs))
+            inside = claims.areas.robots_before(robot, needs)
             others = sorted(inside) if resting is None or inside.issubset(resting) else []
         if not others and request.unit is not None:
             others = claims.in_the_way(self._units.after_next(request))
@@ -61,7 +60,9 @@ class WaitGraph:
         is_active = cache(is_active)
         ahead = cache(lambda robot: [] if is_active(robot) else self.waits_for(robot))
         met = list(breadth_first(robots, ahead))
-        return set(robots) - _behind(filter(is_active, met), {one: ahead(one) for one in met})
+        behind = adjacency((other, robot) for robot in met for other in ahead(robot))
+        moving = set(breadth_first(filter(is_active, met), behind.__getitem__))
+        return set(robots) - moving
 
     def head(self, robot: int) -> Optional[ReservationRequest]:
         """Return who leads a robot's queue; None for a cycle, or if no robot is the obstacle."""
@@ -80,13 +81,13 @@ class WaitGraph:
         return [other for other in self._claims.in_the_way(self._requests[robot].next_unit)
                 if other != robot and not self._requests[robot].stays]
 
-    def would_close(self, robot: int, place: int, needs: Collection[int]) -> bool:
+    def would_close(self, request: ReservationRequest) -> bool:
         """
-        Return whether a robot that stands at `place` would wait for itself in the end.
+        Return whether a robot at the end of its next unit would wait for itself in the end.
 
-        needs: the nodes that it needs from there. A robot that a new leader has not heard yet
-        might want anything, so it counts as closing the cycle.
+        A robot that has not reported to a new leader might want anything, so it closes the cycle.
         """
+        robot, place, needs = request.number, request.unit.end, self._units.after_next(request)
         if self.is_new and self._claims.has_unheard_owner(needs):
             return True
         for other in breadth_first(self._claims.in_the_way(needs),
@@ -110,14 +111,13 @@ class WaitGraph:
         return tuple(found)
 
 
-def _behind(robots: Iterable[int], waits: Waits) -> Set[int]:
-    """Return some robots, and all that wait for one of them in the end."""
-    waiting = adjacency((other, robot) for robot, others in waits.items() for other in others)
-    return set(breadth_first(robots, waiting.__getitem__))
+def waiting_for_ever(waits: Waits, resting: Collection[int]) -> Set[int]:
+    """
+    Return the robots of `waits` that wait in the end for a cycle, or for an idle robot.
 
-
-def waiting_for_ever(waits: Waits, idle: Collection[int]) -> Set[int]:
-    """Return the robots of `waits` that wait in the end for a cycle, or for an idle robot."""
+    resting: the robots at rest; those that are not in `waits` are idle.
+    """
+    idle = set(resting).difference(waits)
     # Whoever waits only for robots that move on will move on: take those away until none is left.
     left = set(waits)
     while freed := {robot for robot in left
@@ -126,10 +126,11 @@ def waiting_for_ever(waits: Waits, idle: Collection[int]) -> Set[int]:
     return left
 
 
-def deadlocked(waits: Waits, idle: Collection[int]) -> Set[int]:
+def deadlocked(waits: Waits, resting: Collection[int]) -> Set[int]:
     """Return those of `waiting_for_ever` that are not merely queued behind the others."""
-    left = waiting_for_ever(waits, idle)
-    before_idle = {robot for robot in left if any(other in idle for other in waits[robot])}
+    left = waiting_for_ever(waits, resting)
+    before_idle = {robot for robot in left
+                   if any(other in resting and other not in waits for other in waits[robot])}
     while (core := before_idle | left.intersection(
             other for robot in left for other in waits[robot])) != left:
         left = core

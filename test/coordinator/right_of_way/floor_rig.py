@@ -14,7 +14,7 @@ CONFIG = CoordinatorConfig()
 class Floor:
     """A keeper and a policy, and robots that stand where they are put."""
 
-    def __init__(self, site, *placement, lookahead_m=None, pauses=None):
+    def __init__(self, site, *placement, lookahead_m=None, pauses=None, schedule=None):
         self.site = site
         self.keeper = Keeper()
         self.keeper.lay_site(site.hash, site.node_count)
@@ -27,7 +27,7 @@ class Floor:
             self.held.append((node,))
             self.seqs.append(first_seq(1))
         self.traffic = Traffic(site, ROBOT, CONFIG, self.keeper, lookahead_m,
-                               pauses=pauses)
+                               pauses=pauses, schedule=schedule)
         self.now_s = 0.0
 
     def id(self, name):
@@ -40,7 +40,7 @@ class Floor:
             self.held[number] = tuple(self.id(name) for name in held)
         x, y = self.site.xy[self.held[number][0] if at is None else self.id(at)].tolist()
         self.seqs[number] += 1
-        self.traffic.hear(self.now_s, number, Report(
+        self.traffic.receive(self.now_s, number, Report(
             f'r{number}', 1, self.seqs[number], Mode.AUTOMATIC, self.site.hash,
             self.held[number], tuple(self.id(name) for name in names), Pose(x, y, 0.0),
             speed_mps, goal=self.id(goal), safety=safety, follows=follows))

@@ -8,6 +8,7 @@ from types import SimpleNamespace
 from floor_rig import Floor
 from hypothesis import given, settings, strategies as st
 import pytest
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import Obstacle
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.site import load_site
 
@@ -52,9 +53,10 @@ class Scene:
                       pauses=Pauses(robots={f'r{one}' for one in self.paused},
                                     areas=self.paused_areas))
         keeper = floor.keeper
-        floor.traffic._hindrances._resolution = SimpleNamespace(
-            is_active=True, involves=lambda robot: False, refusal=lambda robot, nodes: (
-                (floor.traffic._wishes[robot].needs[0], None) if robot in self.planned else None))
+        floor.traffic._rules._resolution = SimpleNamespace(
+            is_active=True, involves=lambda robot: False, reserves=lambda node: False,
+            refusal=lambda robot, nodes: Obstacle(floor.traffic._requests[robot].needs[0], 'plan')
+            if robot in self.planned else None)
         for other in self.gone | self.bodies:
             keeper.clear(f'r{other}', () if other in self.gone else self.ways[other][:1])
         drivers = [one for one in range(len(self.ways)) if one not in self.gone | self.bodies]

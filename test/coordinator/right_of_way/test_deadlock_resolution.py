@@ -149,7 +149,7 @@ def occupied_goal():
 @pytest.mark.tier('commit')
 def test_a_stall_away_from_bridges_is_found_by_its_lack_of_progress(plans, monkeypatch):
     assert occupied_goal().passed
-    monkeypatch.setattr(ProgressWatch, 'stalled', lambda *arguments: [])
+    monkeypatch.setattr(ProgressWatch, 'stalled', lambda *arguments, **keywords: [])
     assert not occupied_goal().passed
 
 

@@ -126,7 +126,7 @@ def test_senseless_advice_costs_time_but_never_safety(seed, monkeypatch):
 
 
 def test_without_pushing_robots_that_meet_head_on_stand_for_ever(monkeypatch):
-    monkeypatch.setattr(MakingWay, '_advise', lambda making_way, now_s: None)
+    monkeypatch.setattr(MakingWay, 'resolve', lambda making_way, now_s: None)
     path, = [path for path in SCENARIOS if path.stem == 'dead_end']
     _, errands, going, _ = run(path, QUIET)
     assert len(errands.reached) < len(going)

@@ -7,10 +7,10 @@ from dataclasses import replace
 from grid_fleet import Fleet, street
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
-from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
+from robot_swarm_orch.coordinator.right_of_way.grant_filter import GrantFilter
 from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRoutes
 from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
+from robot_swarm_orch.coordinator.right_of_way.pushing import Pusher
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import Obstacle
 from robot_swarm_orch.edge.routes import navigator, way_finder
@@ -71,8 +71,8 @@ def test_no_ways_are_told_where_streets_have_no_derived_directions():
 
 def pushes(monkeypatch):
     """Return how often one of two robots that set out towards each other is told to make way."""
-    told, tell = [], Advisor._tell
-    monkeypatch.setattr(Advisor, '_tell', lambda *words: told.append(words) or tell(*words))
+    told, push = [], Pusher.push
+    monkeypatch.setattr(Pusher, 'push', lambda *words: push(*words) and not told.append(words))
     Fleet(HALL, [((0, 1), (LONG - 1, 1)), ((LONG - 1, 1), (0, 1))], against_cost_s=0.01).arrive()
     return len(told)
 
@@ -136,9 +136,11 @@ def test_who_stands_in_a_queue_that_moves_takes_a_way_that_is_better(monkeypatch
     monkeypatch.setattr(PlannedRoutes, 'of', lambda *_: Ways(
         tuple(others), bytes((0, len(others))), (0.0, 0.0)))
     monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [0])
-    monkeypatch.setattr(GrantRule, 'why_not', lambda self, wish, why_not=GrantRule.why_not: (
-        Obstacle(0, 'ring') if node(fleet, 1, 0) in wish.next_unit else why_not(self, wish)))
-    monkeypatch.setattr(ProgressWatch, 'stalled', lambda *_: [])  # this obstacle is made up
+    obstacle = GrantFilter.obstacle
+    monkeypatch.setattr(GrantFilter, 'obstacle', lambda self, request, policy: (
+        Obstacle(0, 'ring') if node(fleet, 1, 0) in request.next_unit
+        else obstacle(self, request, policy)))
+    monkeypatch.setattr(ProgressWatch, 'stalled', lambda *_, **__: [])  # the obstacle is made up
     if not thinks_again:
         monkeypatch.setattr(way_finder, '_STUCK_S', 1e9)
     fleet.run(5.0)

@@ -54,7 +54,7 @@ def test_the_order_of_a_scenario_is_done(name, order, keys):
 @pytest.mark.parametrize('ignores_pause', [False, True])
 def test_a_robot_that_is_paused_in_a_lift_leaves_it_and_stops(keys, ignores_pause, monkeypatch):
     if ignores_pause:
-        monkeypatch.setattr(Restrictions, 'is_paused', lambda *_: False)
+        monkeypatch.setattr(Restrictions, 'is_paused', lambda *_, **__: False)
     scenario = yaml.safe_load((SCENARIOS / 'dead_in_lift.yaml').read_text())
     run = Run(load_scenario({**scenario, **keys, 'duration_s': 50,
                              'events': [{'at_s': 24, 'pause': 'r1'}]}))

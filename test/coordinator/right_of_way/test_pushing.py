@@ -6,7 +6,8 @@ import random
 
 import pytest
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
-from robot_swarm_orch.coordinator.right_of_way.pushing import hopeless, Pusher, Stander
+from robot_swarm_orch.coordinator.right_of_way.pushing import Pusher, Stander
+from robot_swarm_orch.coordinator.right_of_way.wait_graph import waiting_for_ever
 from robot_swarm_orch.site import load_site
 
 
@@ -49,9 +50,11 @@ class Floor:
             self._hops[goal] = known
         return 2.0 * self._hops[goal][node]
 
+    def steps(self, robot, node):
+        return self.site.successors[node]
+
     def world(self):
-        return (self.standers, self.site.successors.__getitem__, self.site.lock_set, self.at.get,
-                self.hops)
+        return self.standers, self.steps, self.site.lock_set, self.at.get, self.hops
 
     def waits(self):
         return {number: [self.at[node] for node in stander.needs if node in self.at]
@@ -65,7 +68,7 @@ def test_who_waits_for_somebody_in_motion_is_not_lost():
     floor = Floor('....')
     floor.put(1, '0,0', '3,0', ['1,0'])
     floor.at[floor.node('1,0')] = 9  # drives, so it is no stander
-    assert hopeless(floor.standers, floor.waits()) == []
+    assert not waiting_for_ever(floor.waits(), floor.standers)
 
 
 def test_who_waits_for_a_ring_or_for_an_idle_robot_waits_for_ever():
@@ -75,7 +78,7 @@ def test_who_waits_for_a_ring_or_for_an_idle_robot_waits_for_ever():
     floor.put(3, '2,0', '0,0', ['1,0'])
     floor.put(4, '5,0')
     floor.put(5, '4,0', '5,0', ['5,0'])
-    assert hopeless(floor.standers, floor.waits()) == [1, 2, 3, 5]
+    assert waiting_for_ever(floor.waits(), floor.standers) == {1, 2, 3, 5}
 
 
 @pytest.mark.parametrize('seed', range(30))
@@ -121,7 +124,7 @@ def test_advice_that_nobody_follows_is_forgotten():
     floor = Floor('.....', '##.##')
     floor.put(1, '1,0', '4,0', ['2,0'])
     floor.put(2, '2,0')
-    advisor = Advisor(floor.site, floor.site.successors.__getitem__, floor.hops)
+    advisor = Advisor(floor.site, floor.steps, floor.hops)
     advisor.advise(0.0, floor.standers, floor.waits(), floor.at.get)
     assert advisor.to.keys() == {1, 2}
     advisor.advise(100.0, {}, {}, floor.at.get)

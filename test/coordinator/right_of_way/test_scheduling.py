@@ -9,6 +9,7 @@ import pytest
 from robot_swarm_orch.coordinator.right_of_way import deadlock_resolution
 from robot_swarm_orch.coordinator.right_of_way.plan_requests import PlanRequests
 from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
+from robot_swarm_orch.coordinator.right_of_way.schedule_policy import SchedulePolicy
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.edge.routes.advice import Advice
 from robot_swarm_orch.routing.schedule.runner import InlinePlanner
@@ -122,7 +123,7 @@ def test_the_lift_is_called_for_the_robot_that_is_scheduled_next(monkeypatch):
     work = {'robots': {'r001': {'at': 'up'}, 'r002': {'at': 'p'}},
             'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'low', 'robot': 'r001'}]}
     called_s = ended_s(run(site, **work))['o']
-    monkeypatch.setattr(Scheduling, 'lift_calls', lambda self: {})
+    monkeypatch.setattr(SchedulePolicy, 'lift_calls', lambda self: {})
     assert called_s < ended_s(run(site, **work))['o'] - 7.0
 
 
@@ -262,8 +263,8 @@ def test_the_schedule_keeps_the_drop_while_the_pick_command_is_under_way(step_s,
 
     def noted(self, now_s):
         advance(self, now_s)
-        if self.leads(0) and self._requests[0].goal < 0 and self._bases[0].node == 0:
-            detained.append(self._bases[0].is_detained(now_s, self._requests[0]))
+        if self.leads(0) and self._requests[0].goal < 0 and self.bases[0].node == 0:
+            detained.append(self.bases[0].is_detained(now_s, self._requests[0]))
     monkeypatch.setattr(Scheduling, 'advance', noted)
     run(robots={'r001': {'at': 'n1'}, 'r002': {'at': 'side'}}, step_s=step_s,
         orders=[{'kind': 'move', 'pick': 'w', 'drop': 'e'}])

@@ -184,7 +184,7 @@ def test_the_last_free_place_of_a_ring_is_not_filled_by_one_who_would_wait_in_it
     floor.want(2, ['a', 'b'], goal='b')
     assert floor.decide() == {2: ('a',)}
     assert floor.traffic.obstacle(3) == (floor.id('a'), 'ring', None)
-    assert floor.traffic.rings() == ()
+    assert floor.traffic.wait_cycles() == ()
 
 
 def test_a_new_leader_closes_no_ring_with_robots_that_it_has_not_heard_yet():
@@ -221,7 +221,7 @@ def test_a_ring_that_exists_is_found():
     for number, wanted in enumerate(('b', 'c', 'd', 'a')):
         floor.want(number, [wanted], goal=wanted)
     assert floor.decide() == {}
-    assert [sorted(ring) for ring in floor.traffic.rings()] == [[0, 1, 2, 3]]
+    assert [sorted(ring) for ring in floor.traffic.wait_cycles()] == [[0, 1, 2, 3]]
 
 
 def test_an_edge_is_given_only_with_its_whole_lock_set():
@@ -257,7 +257,7 @@ def test_a_robot_in_a_free_zone_makes_way_to_another_spot_and_not_into_a_door():
             floor.want(0, [])
             floor.want(1, [spots[name]], goal=spots[name])
             floor.decide()
-        told = dict(floor.traffic.advise())
+        told = dict(floor.traffic.take_advice())
         assert site.node_names[told[0]] in spots.keys() - {name}
 
 

@@ -269,7 +269,7 @@ class Crossroads:
             self.reports[name] = Report(
                 name, 1, first_seq(1) + 1, Mode.AUTOMATIC, self.site.hash, (number,), (goal,),
                 Pose(x, y, 0.0), goal=goal, safety=Reason.AUTHORITY)
-            self.traffic.hear(0.0, number, self.reports[name])
+            self.traffic.receive(0.0, number, self.reports[name])
         self.traffic.decide(0.05)
 
     def picture(self):
