@@ -131,6 +131,12 @@ class StallCause(ReasonTable):
                       'remove the obstacle')
     OBSTACLE = Need(PERSON, ERROR, 'an obstacle is in front of {culprit}', '',
                     'remove the obstacle')
+    LIVELOCK = Need(PERSON, ERROR, '{culprit} is sent back and forth, and gets nothing done', '',
+                    'pause {culprit} where it is out of the way, and resume it when the others '
+                    'have passed; if it recurs, add the parking place that `swarm map check FILE '
+                    '--robots N` suggests',
+                    'pause {culprit} where it is out of the way, and resume it when the others '
+                    'have passed')
     NO_ROOM = Need(PERSON, ERROR, 'there is no room to pass', '',
                    'the fleet resolves this itself if `swarm map check FILE --robots N` accepts '
                    'the site; otherwise drive one robot aside manually, and add a passing bay',

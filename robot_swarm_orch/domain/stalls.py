@@ -18,6 +18,7 @@ CAUSES = {code.name: code for code in StallCause.codes()}
 """The causes by name. The most specific come first."""
 
 OBSTRUCTED = StallCause.OBSTRUCTED.name
+LIVELOCK = StallCause.LIVELOCK.name
 
 
 @dataclass(frozen=True)

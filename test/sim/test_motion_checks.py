@@ -3,7 +3,8 @@
 """The checker for motion without progress."""
 
 import pytest
-from robot_swarm_orch.sim.checkers.motion_checks import MotionChecker
+from robot_swarm_orch.domain.stalls import Stall
+from robot_swarm_orch.sim.checkers.motion_checks import LivelockAlertChecker, MotionChecker
 
 LOW = 0.3
 
@@ -40,3 +41,13 @@ def test_other_motion_is_no_finding(samples):
 def test_a_battery_may_not_lose_half_of_what_it_had_on_a_charger(charges, is_found):
     found = findings((True, 'a', charge) for charge in charges)
     assert ['battery_falls: r1' in finding for finding in found] == [True] * is_found
+
+
+@pytest.mark.parametrize('cause, times_s, is_found', [
+    ('livelock', {12}, True), ('livelock', {9, 10, 11, 12}, False), ('livelock', {10, 12}, True),
+    ('failed_robot', {12}, False)])
+def test_a_livelock_alert_that_is_raised_after_the_faults_is_a_finding(cause, times_s, is_found):
+    checker, stall = LivelockAlertChecker(10.0), Stall(('r1',), ('a',), 0, 60.0, cause, 'r1')
+    for time_s in range(15):
+        checker.feed(time_s, [stall] * (time_s in times_s))
+    assert len(checker.violations) == is_found

@@ -14,6 +14,7 @@ A robot with a goal is stalled when all of this holds:
     does not pass by itself, `FLOOR_S` without advancing is enough. A detour restarts this time.
 
 It stays stalled until its cost reaches a new minimum, it is on a detour, or its goal changes.
+A robot whose goal keeps changing is stalled by the rule in `livelocks.py`.
 
 Each step samples a tenth of the fleet and searches at most one route table.
 """
@@ -24,6 +25,7 @@ from typing import Dict, List, NamedTuple, Optional, Tuple, Union
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.stalls.blockers import blocker_of, Fleet, out_of_service
 from robot_swarm_orch.coordinator.stalls.grouping import stalls_of
+from robot_swarm_orch.coordinator.stalls.livelocks import Livelocks
 from robot_swarm_orch.coordinator.stalls.obstacles import ObstacleWaits
 from robot_swarm_orch.coordinator.stalls.obstructed_lanes import ObstructedLanes
 from robot_swarm_orch.coordinator.stalls.trips import DETOUR_NODES, Trip
@@ -75,6 +77,7 @@ class StallMonitor:
         board = obstacles or ObstacleBoard()
         self._obstacles = ObstacleWaits(fleet, planner.site, board, obstacle_alert_s)
         self._lanes = ObstructedLanes(planner.site, board, obstacle_alert_s)
+        self._livelocks = Livelocks(fleet)
         self._xy: List[List[float]] = planner.site.xy.tolist()
         self._trips: Dict[int, Trip] = {}
         self._stalled: Dict[int, _Stalled] = {}
@@ -92,7 +95,9 @@ class StallMonitor:
             self._sample(now_s, number)
         self._slice = (self._slice + 1) % _SLICES
         if not self._slice:
-            of_robots = self._reports(now_s) if self._stalled or self.stalls else ()
+            circling_s = self._livelocks.since_s(now_s, self._trips)
+            of_robots = (self._reports(now_s, circling_s)
+                         if self._stalled or circling_s or self.stalls else ())
             named = {stall.culprit for stall in of_robots}
             self._lanes.update(now_s, self._trips.values())
             self.stalls = (*of_robots, *(stall for stall in self._lanes.stalls(now_s)
@@ -104,8 +109,10 @@ class StallMonitor:
         if node < 0:
             self._trips.pop(number, None)
             self._stalled.pop(number, None)
-        elif trip is None or trip.goal != report.goal:
-            self._trips[number] = Trip(now_s, self._site, report, node, trip)
+            self._livelocks.forget(number)
+            return
+        if trip is None or trip.goal != report.goal:
+            trip = self._trips[number] = Trip(now_s, self._site, report, node, trip)
             self._stalled.pop(number, None)
         else:
             clock_s, cause = trip.clock_s, trip.cause
@@ -118,6 +125,7 @@ class StallMonitor:
                 trip.cause = cause  # it only backs out, or drives up to look again
             elif trip.advanced_s < now_s and self._obstacles.is_near(now_s, node):
                 trip.disturbed_s = now_s
+        self._livelocks.sample(now_s, number, report, trip)
 
     def _node_of(self, report: Report) -> int:
         """Return the reserved node that is nearest to a robot, -1 if it has none."""
@@ -206,15 +214,21 @@ class StallMonitor:
         trip.blockers.add(ahead)
         return ahead
 
-    def _reports(self, now_s: float) -> Tuple[Stall, ...]:
-        """Return the reports of the stalled robots, and of the suspects in a queue with them."""
-        since_s = {number: stalled.since_s for number, stalled in self._stalled.items()}
+    def _reports(self, now_s: float, circling_s: Dict[int, float]) -> Tuple[Stall, ...]:
+        """
+        Return the reports of the stalled robots, and of the suspects in a queue with them.
+
+        circling_s: the robots in a livelock, and since when.
+        """
+        since_s = {**circling_s, **{number: one.since_s for number, one in self._stalled.items()}}
+        circling = {number: self._livelocks.as_reported(number, self._trips[number])
+                    for number in circling_s if number not in self._stalled}
         quiet = {number: trip for number, trip in self._trips.items()
-                 if now_s - trip.advanced_s >= QUIET_S}
+                 if now_s - trip.advanced_s >= QUIET_S or number in circling}
         linked = adjacency(((number, other) for number, trip in quiet.items()
                             for other in trip.blockers if other in quiet), both_ways=True)
         through: Dict[int, int] = {}
-        for number in breadth_first(self._stalled, linked.__getitem__, through):
+        for number in breadth_first(list(since_s), linked.__getitem__, through):
             if number in through:
                 since_s[number] = max(since_s[through[number]], quiet[number].advanced_s)
         for number, trip in self._trips.items():
@@ -222,5 +236,5 @@ class StallMonitor:
                 trip.stalled_at = -1
             elif trip.stalled_at < 0:
                 trip.stalled_at = trip.node
-        return stalls_of(now_s, self._site, self._fleet.keeper.names,
-                         {number: self._trips[number] for number in since_s}, since_s)
+        trips = {number: circling.get(number) or self._trips[number] for number in since_s}
+        return stalls_of(now_s, self._site, self._fleet.keeper.names, trips, since_s)

@@ -7,8 +7,9 @@ A check for standstill misses a fleet that keeps driving and gets nothing done.
 """
 
 from collections import Counter
-from typing import Dict, Sequence
+from typing import Dict, Iterable, Sequence, Set
 
+from robot_swarm_orch.domain.stalls import LIVELOCK, Stall
 from robot_swarm_orch.sim.checkers.checker import Checker
 
 _VISITS_PER_TRIP = 2  # a robot that makes way passes a node on its way out, and back
@@ -70,3 +71,21 @@ class MotionChecker(Checker):
             self.report(time_s, f'battery_falls: {robot} was on a working charger with '
                         f'{self._charged_to[robot]:.0%}, and has only {charge:.0%} left',
                         once=('charge', robot))
+
+
+class LivelockAlertChecker(Checker):
+    """Reports a livelock alert that is raised after the faults: it or the fleet is wrong."""
+
+    def __init__(self, calm_s: float):
+        """Begin a run; calm_s: when the last fault has ended."""
+        self._calm_s = calm_s
+        self._excused: Set[str] = set()  # named in an alert ever since the faults
+
+    def feed(self, time_s: float, stalls: Iterable[Stall]) -> None:
+        """Take all current stalls."""
+        alerts = {stall.culprit: stall for stall in stalls if stall.cause == LIVELOCK}
+        self._excused = {robot for robot in alerts
+                         if time_s <= self._calm_s or robot in self._excused}
+        for robot, stall in alerts.items():
+            if robot not in self._excused:
+                self.report(time_s, f'livelock_alert: {stall.text}', once=robot)

@@ -6,7 +6,7 @@ from time import thread_time
 
 from robot_swarm_orch.sim.checkers.liveness_checks import (
     liveness_limits, LivenessChecker, LivenessLimits, longest_trip_s)
-from robot_swarm_orch.sim.checkers.motion_checks import MotionChecker
+from robot_swarm_orch.sim.checkers.motion_checks import LivelockAlertChecker, MotionChecker
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
 from robot_swarm_orch.site.node_names import node_name
@@ -40,6 +40,7 @@ class LivenessCheckers(ScenarioCheckers):
         self.liveness = LivenessChecker(
             fleet.world.robots, limits_of(fleet, len(fleet.site.chargers)), self._calm_s)
         self.motion = MotionChecker(fleet.world.robots, fleet.options.coordinator.charge_below)
+        self.livelock_alerts = LivelockAlertChecker(self._calm_s)
         fleet.decision_clock = thread_time
         self.leader_step_s = self._decided_s = 0.0
 
@@ -56,6 +57,8 @@ class LivenessCheckers(ScenarioCheckers):
                   for name, changes in fleet.history.items()}
         positions, charges = list(zip(world.x.tolist(), world.y.tolist())), world.battery.tolist()
         self.liveness.feed(fleet.now_s, states, positions, charges)
+        if (leader := fleet.leader()) is not None:
+            self.livelock_alerts.feed(fleet.now_s, fleet.replicas[leader].stalls())
         if fleet.now_s > self._calm_s:
             nodes = [node_name(world.site, world.site.node_near(*at)) for at in positions]
             self.motion.feed(fleet.now_s, self.liveness.has_advanced, nodes, charges,

@@ -6,6 +6,8 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.domain.operator_commands import Amendment
+from robot_swarm_orch.gateway.alerts.conditions import of_explanation
 from robot_swarm_orch.operations.insight import top
 from robot_swarm_orch.operations.insight.orders import explain_order
 from robot_swarm_orch.operations.insight.picture import Wait
@@ -72,6 +74,28 @@ def test_robots_head_on_without_a_bay_are_reported_in_time_and_again_by_a_new_le
     assert not stalls(fleet)
     fleet.until(lambda: stalls(fleet), three_trips_s(site))
     assert stalls(fleet)[0].robots == ('r001', 'r002')
+
+
+def test_a_robot_whose_goal_keeps_changing_raises_an_alert_until_it_may_finish():
+    """A client that cannot decide stands in for two parts of the leader that disagree."""
+    fleet = Staged(1, robot=ROBOT, scans=False, coordinator=CoordinatorConfig(voters=('c1',)),
+                   step_s=0.1, site=load_site({
+                       'name': 'ring', 'nodes': {f'n{x}': [2.0 * x, 0.0] for x in range(7)},
+                       'edges': [[f'n{x}', f'n{x + 1}'] for x in range(6)],
+                       'places': {'west': ['station', 'n0'], 'east': ['station', 'n6'],
+                                  'shelf': ['station', 'n3'], 'park': ['parking', 'n4']}}))
+    fleet.run(2.0)
+    fleet.order('o1', 'shelf', 'east')
+    for drop, is_near in [('west', lambda x_m: x_m > 6.9), ('east', lambda x_m: x_m < 5.1)] * 15:
+        if stalls(fleet):
+            break
+        fleet.until(lambda: fleet.world.load(0).carrying and is_near(fleet.world.x[0]))
+        assert fleet.operate(Amendment('o1', drop=drop)).endswith(drop)
+    assert 'r001 is sent back and forth' in fleet.why('r001')
+    alert, = of_explanation(explain_fleet(fleet.picture()).to_plain())
+    assert (alert.robot, alert.reason_code) == ('r001', 'livelock')
+    assert alert.action.startswith('pause r001')
+    fleet.until(lambda: not stalls(fleet), 15.0)
 
 
 def test_a_paused_robot_in_a_corridor_is_named_until_traffic_moves_again():
