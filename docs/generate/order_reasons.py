@@ -36,4 +36,5 @@ def blocks() -> Iterator[str]:
         ('ROS', '`OrderNews.reason_codes`; a rejection ends with its [error code](errors.md)')))
     yield ('An argument that is a reason itself, such as `why`, is an object with `code` and\n'
            '`arguments`, or null if it is absent.')
+    yield 'An open order whose reason needs a person is [on the list](attention.md) for operators.'
     yield codes_of(OrderReason)

@@ -3,16 +3,19 @@
 """Options that several verbs share, and how they meet a running fleet."""
 
 import argparse
+from contextlib import ExitStack
 from dataclasses import dataclass
 from importlib import import_module
 import json
+import os
+import sys
 from typing import Any, Callable, Iterable, Optional
 
 from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.arguments import a_domain, a_positive, DEMO_DOMAIN
 from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import DEFAULT_SITE
-from robot_swarm_orch.network.security.key_files import default_site_id, KEYS
+from robot_swarm_orch.network.security.key_files import default_site_id, KEYS, SITE
 
 
 @dataclass(frozen=True)
@@ -21,9 +24,11 @@ class FleetVerb:
     A command that talks to a running fleet: `module.function` in `cli/verbs/`.
 
     The function takes a client and the options. ROS is imported only when the command runs.
+    only_reads: see `on_fleet`.
     """
 
     place: str
+    only_reads: bool = False
 
     def load(self) -> Callable[..., int]:
         """Return the function."""
@@ -32,7 +37,7 @@ class FleetVerb:
 
     def __call__(self, options: argparse.Namespace) -> int:
         """Run the command, and return its exit status."""
-        return on_fleet(self.load(), options)
+        return on_fleet(self.load(), options, self.only_reads)
 
 
 def add_command(verbs: Subcommands, name: str, verb: Optional[Callable[..., int]] = None,
@@ -104,14 +109,31 @@ def add_domain(command) -> None:
                          f'SWARM_DOMAIN_ID, else {DEMO_DOMAIN})')
 
 
-def on_fleet(verb, options) -> int:
-    """Return the exit status of `verb(client, options)`, with a client of the fleet."""
+def _names_no_site(options: argparse.Namespace) -> bool:
+    """Return whether neither --site, nor a key, nor this machine's settings name a site."""
+    return getattr(options, 'site_is_default', False) and not (
+        os.environ.get(KEYS) or os.environ.get(SITE))
+
+
+def on_fleet(verb, options, only_reads: bool = False) -> int:
+    """
+    Return the exit status of `verb(client, options)`, with a client of the fleet.
+
+    only_reads: it changes nothing, so if nothing names a site, it may go to the only one running.
+    """
     from robot_swarm_orch.cli.times import TypedTime
     from robot_swarm_orch.network.client.simulation import PAUSED
     from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
     from robot_swarm_orch.util.fast_start import after_client_imports
     after_client_imports()
-    with FleetClient(options.site, options.timeout) as client:
+    with ExitStack() as stack:
+        client = stack.enter_context(FleetClient(options.site, options.timeout))
+        if only_reads and _names_no_site(options) and (other := client.only_other_site()):
+            print(f'swarm: showing {other}, the only site here. Commands that change it need '
+                  f'--site {other}', file=sys.stderr, flush=True)
+            stack.close()
+            options.site = other
+            client = stack.enter_context(FleetClient(other, options.timeout))
         for name, value in list(vars(options).items()):
             if isinstance(value, TypedTime):
                 setattr(options, name, value.at(client.fleet_time_s()))

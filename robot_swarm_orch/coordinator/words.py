@@ -2,12 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a leader can tell people about robots that stand: who waits for what, who is silent."""
 
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain import own_places
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED
 from robot_swarm_orch.domain.confirmations import WAIT_KIND
 from robot_swarm_orch.domain.order_reasons import OrderReason, STRANDED
-from robot_swarm_orch.types import Reason
+from robot_swarm_orch.types import OrderKind, Reason
 
 _FRESH_S = 1.0
+_TO_PICK = State.TO_PICK, State.AT_PICK, State.PICKING, State.PICK_IN_DOUBT
 
 
 def waits(leader, now_s):
@@ -18,7 +21,8 @@ def waits(leader, now_s):
     they hold, with the kinds of `Traffic.obstacle`; those at a place whose conveyor is not ready;
     and those that get no order since they carry a load of none (`load`). The holder of a `device`
     is its name, that of a `confirmation` the order's id and reason, and that of a `load` the place
-    where the robot's last order was stranded, if it was. Each stall adds a row (`Stall.as_wait`).
+    where the robot's last order was stranded, if it was. Each stall adds a row (`Stall.as_wait`),
+    and so does an order at a rack (`domain/own_places.py`).
     """
     names, rows = leader.keeper.names, []
     charging = dict(leader.dispatch.fleet.charging.waits())
@@ -31,6 +35,8 @@ def waits(leader, now_s):
         if report.carrying and leader.state.is_idle(name):
             rows.append((name, at, 'load', stranded_at(leader.state, name), 0.0))
         order = leader.state.live.get(leader.state.robots[name].order_id)
+        if order is not None:
+            rows += _own_place(leader.availability.site, order)
         if order is not None and order.wait_ms:
             rows.append((name, at, WAIT_KIND, f'{order.order_id} {order.wait_reason}',
                          round(0.001 * (leader.log_time_ms(now_s) - order.wait_ms), 1)))
@@ -57,6 +63,14 @@ def waits(leader, now_s):
             rows.append((name, node, kind, '' if holder is None else names[holder],
                          round(leader.traffic.waiting_s(now_s, number), 1)))
     return rows + [stall.as_wait() for stall in leader.stall_monitor.stalls]
+
+
+def _own_place(site, order):
+    """Return a row with the next place of a running order, if its node has another name."""
+    is_to_pick = order.leg_kind == OrderKind.MOVE and order.state in _TO_PICK
+    place = site.places.get(order.refuge or order.place('pick' if is_to_pick else 'drop'))
+    return [] if place is None or site.place_at(place.node) is place else [
+        own_places.as_wait(order.robot, place.node, place.name)]
 
 
 def stranded_at(state, robot: str) -> str:

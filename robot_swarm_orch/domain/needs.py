@@ -16,6 +16,9 @@ LISTED_MAX = 100
 OTHERS = 'others'
 """The key of the orders whose causes are too many to list one by one."""
 
+BY_OPERATOR = Bar.PAUSED, Bar.MANUAL, Bar.STOPPED, Bar.ALARM
+"""The bars that one command puts on many robots."""
+
 _ID_MAX, _AGAIN = 56, '-again'
 # One closure or pause causes these at many places, or for many robots.
 _WIDE = (OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF, OrderReason.WORKED_ON_BEFORE)
@@ -81,7 +84,9 @@ def cause_key(cause: Reason) -> str:
     if code in NEEDS_RECOVERY:
         return f'{OrderReason.ROBOT_IN_THE_WAY.name} {args["robot"]}'
     if code is OrderReason.NO_ROBOT:
-        return ' '.join([code.name, *sorted({
+        named = [who for bar in args['bars'] if not (who := bar.args.get('who', '0')).isdigit()
+                 and bar.code not in BY_OPERATOR]
+        return ' '.join([code.name, *named, *sorted({
             bar.code.name for bar in args['bars'] if bar.code in _NEVER_ABLE})])
     names = () if code in _WIDE else ('device', 'area', 'group', 'place', 'load', 'order')
     return ' '.join([code.name, *[args[name] for name in names if name in args][:1]])

@@ -21,6 +21,7 @@ from fastapi.exceptions import RequestValidationError
 from fastapi.responses import Response
 from robot_swarm_orch.gateway.alerts.fleet_watch import UpkeepSource
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
+from robot_swarm_orch.gateway.alerts.presentation import RowFeed
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
@@ -105,7 +106,7 @@ class Gateway:
         self.alerts = AlertMonitor(self.gate, notes_of(self.gate), lambda: self.film.is_rolling,
                                    count, upkeep, lambda: self.names.site)
         self.couriers = Deliveries(port, config.webhooks_file, config.webhooks_dir,
-                                   self.gate.wall_clock, count)
+                                   self.gate.wall_clock, count, RowFeed(self.alerts))
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
         self._editor_files = EditorFiles(Path(config.data_dir) / 'editor')
         self._maps = MapStore(str(self._editor_files.folder / 'maps'), site_file)

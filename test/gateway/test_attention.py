@@ -3,14 +3,20 @@
 """The list of what needs a person over HTTP: each trouble is found and resolved from it alone."""
 
 from itertools import count
+import time
 
 from gateway_rig import GatewayRig
 import pytest
 from robot_swarm_orch.coordinator.needs import blocked_orders
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
+from robot_swarm_orch.gateway.alerts.presentation import RowFeed
 from robot_swarm_orch.gateway.routes.commands import notes_of
+from robot_swarm_orch.gateway.webhooks.attention import Notifier
+from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
+from robot_swarm_orch.gateway.webhooks.sinks import sink_of, Untaken
 from robot_swarm_orch.site import load_site
 from virtual_fleet import VirtualFleet
+from webhook_rig import free_port, is_signed, Receiver, webhooks_file
 
 pytestmark = pytest.mark.tier('commit', but='buried')
 KEYS = count()
@@ -174,3 +180,29 @@ def test_a_restarted_gateway_lists_its_stored_alerts_until_the_leader_is_heard(c
     assert not restarted.is_complete
     assert [(one.row.row_id, one.row.code) for one in restarted.listed] == [
         (row['id'], 'place_holds_load')]
+
+
+def test_a_webhook_is_told_each_row_once_also_after_an_outage_and_a_restart(console, tmp_path):
+    wms, clock = Receiver(), time.time
+
+    def tell(port):
+        (receiver,) = load_receivers(webhooks_file(tmp_path, wms={
+            'port': port, 'events': ['attention.raised', 'attention.cleared']}))
+        console.run(Notifier(receiver, sink_of(receiver, clock, console.desk, str(tmp_path)),
+                             str(tmp_path), RowFeed(console.gateway.alerts), clock, print).tell())
+    try:
+        console.stock(shelf='OLD')
+        console.submit('one', kind='move', pick='dock', drop='shelf')
+        (row,) = console.rows(3.0)
+        with pytest.raises(Untaken):
+            tell(free_port())
+        tell(wms.port)
+        tell(wms.port)
+        console.press(row, 'cancel')
+        assert console.rows(1.0) == []
+        tell(wms.port)
+    finally:
+        wms.close()
+    assert [(one['type'], one['data']) for one in wms.letters()] == [
+        ('attention.raised', row), ('attention.cleared', row)]
+    assert all(is_signed(*taken) for taken in wms.taken)

@@ -8,7 +8,7 @@ from robot_swarm_orch.cli.common import add_command, add_json, add_site_id, Flee
 def add_coordinators(verbs) -> None:
     """Add `swarm coordinators` and its acts."""
     command = add_command(
-        verbs, 'coordinators', FleetVerb('coordinator_verbs.show_coordinators'),
+        verbs, 'coordinators', FleetVerb('coordinator_verbs.show_coordinators', True),
         description='Show the leader, the voters and replication lag; the exit status is 1 if '
         'there is no leader. The subcommands change the cluster; see docs/how_to/operate.md.',
         epilog='A `learner` is still copying the log; `outside` means running but not a member. A '

@@ -41,7 +41,7 @@ def add_model(verbs: Subcommands) -> None:
     _add_push(acts)
     back = add_command(acts, 'rollback', FleetVerb('model_verbs.rollback'),
                        summary='return all robots to the last good model')
-    looking = add_command(acts, 'status', FleetVerb('model_verbs.status'),
+    looking = add_command(acts, 'status', FleetVerb('model_verbs.status', True),
                           summary='show the rollout and the model that each robot uses')
     _add_key(back)
     add_json(looking)

@@ -53,7 +53,7 @@ class _Why(FleetVerb):
 def add_insight(verbs) -> None:
     """Add `swarm why`, `swarm doctor` and `swarm top`."""
     def add(name, verb, more, **parser):
-        command = add_command(verbs, name, FleetVerb(verb), more=more, **parser)
+        command = add_command(verbs, name, FleetVerb(verb, name != 'doctor'), more=more, **parser)
         command.set_defaults(timeout=3.0)
         add_site_file(command)
         add_json(command)
@@ -67,7 +67,7 @@ def add_insight(verbs) -> None:
                      "stop record, such as 10m, 'yesterday 13:05' or 2026-05-04T13:05:20")
     why.add_argument('--data', metavar='DIR',
                      help='with --at: read this data_dir of a coordinator, or a copy of it')
-    why.set_defaults(verb=_Why(why.get_default('verb').place))
+    why.set_defaults(verb=_Why(why.get_default('verb').place, True))
     doctor = add('doctor', 'insight_verbs.examine', ' Each finding comes\nwith a fix. The exit '
                  'status is 1 for anything more than a remark.', epilog=_CHECKS, raw=True)
     doctor.add_argument('--data', default='', metavar='DIR', help='data directory in which to '

@@ -110,7 +110,8 @@ def _log(options) -> int:
         with open_chronicle(options.data) as chronicle:
             return _show(_FileLog(chronicle), options)
     from robot_swarm_orch.cli.verbs.log_client import FleetLog
-    return on_fleet(lambda client, _: _show(FleetLog(client, options.timeout), options), options)
+    return on_fleet(lambda client, _: _show(FleetLog(client, options.timeout), options), options,
+                    only_reads=True)
 
 
 def open_chronicle(data: str) -> Chronicle:

@@ -8,5 +8,5 @@ from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb
 
 def add_obstacles(verbs: Subcommands) -> None:
     """Add `swarm obstacles`."""
-    add_json(add_command(verbs, 'obstacles', FleetVerb('obstacle_verbs.list_obstacles'),
+    add_json(add_command(verbs, 'obstacles', FleetVerb('obstacle_verbs.list_obstacles', True),
                          more=' `swarm unblock A-B` clears the report of a lane.'))

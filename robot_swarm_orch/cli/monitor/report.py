@@ -79,7 +79,8 @@ def _report(options: argparse.Namespace) -> int:
             _moment(option, text, time.time())  # a typo is reported without waiting for the fleet
     from robot_swarm_orch.cli.verbs.report_client import FleetHours
     return on_fleet(lambda client, _: _show(
-        FleetHours(client).report, *_span(options, client.fleet_time_s()), options), options)
+        FleetHours(client).report, *_span(options, client.fleet_time_s()), options), options,
+        only_reads=True)
 
 
 def _span(options: argparse.Namespace, now_s: float) -> Tuple[float, float]:

@@ -4,12 +4,12 @@
 
 from argparse import Namespace
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 import json
 from pathlib import Path
 import sys
 import time
-from typing import Callable, Dict, Iterator, List, Optional, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet, show
@@ -22,11 +22,15 @@ from robot_swarm_orch.domain.standstills.records import (
     all_stops, Ask, DAY_MS, END_OF_TIME_MS, PAGE_MAX, robot_moments, Standstill, StandstillPage,
     StandstillQuery, to_ms, View)
 from robot_swarm_orch.errors import ConfigError, SwarmError
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.node_names import nearest_place
+from robot_swarm_orch.site.versions import site_of
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import aligned
 
 _MINUTE_MS, _FOLLOWED_MS = 60_000, 120_000
+_SITE_S = 1.0  # within which the leader's site arrives
 _LEFT_OUT = 'swarm: stops of robots are left out'
 
 
@@ -74,7 +78,31 @@ def optional_record(folder: Path) -> Ask:
 def _run(verb: Callable[[Ask, float, Namespace], int], options: Namespace) -> int:
     if options.data:
         return verb(file_record(Path(options.data)), time.time(), options)
-    return on_fleet(lambda client, _: verb(client.ask, client.fleet_time_s(), options), options)
+    return on_fleet(lambda client, _: verb(client.ask if options.json else _in_places(client),
+                                           client.fleet_time_s(), options),
+                    options, only_reads=True)
+
+
+def _in_places(client: Any) -> Ask:
+    """Return what answers from the fleet, with the nearest place for each node that it names."""
+    from robot_swarm_orch.nodes.client.fleet_site import SiteEar
+
+    @cache
+    def site() -> Optional[Site]:
+        word = SiteEar(client).next_word(_SITE_S)
+        return word and site_of(word.now, word.before)
+
+    def placed(one: Any) -> Any:
+        known = site() if one.place else None
+        node = known.node_named(one.place) if known and one.place not in known.places else None
+        return one if known is None or node is None else replace(
+            one, place=nearest_place(known, node) or one.place)
+
+    def ask(query: StandstillQuery) -> StandstillPage:
+        page: StandstillPage = client.ask(query)
+        return replace(page, stops=tuple(map(placed, page.stops)),
+                       totals=tuple(map(placed, page.totals)))
+    return ask
 
 
 def _checked(page: StandstillPage) -> StandstillPage:

@@ -37,7 +37,7 @@ def _alarm(options: argparse.Namespace) -> int:
     if options.area and not options.text:
         raise ConfigError(f'no alarm was raised: add its cause, such as `smoke`, or `{_END}`')
     if not options.text:
-        return on_fleet(show_alarm, options)
+        return on_fleet(show_alarm, options, only_reads=True)
     if options.area == '' and options.text == _END:  # as from a variable that is not set
         raise ConfigError('--area is empty: name the area, or leave it out to end all alarms')
     told = (AlarmEnd(options.why, operator(), options.area or '') if options.text == _END

@@ -78,7 +78,7 @@ def asked_of(options: argparse.Namespace) -> 'Asked':
 
 def _act(options: argparse.Namespace) -> int:
     if options.word == 'close' and not options.area and not options.between:
-        return FleetVerb('bulk_verbs.show_parts')(options)
+        return FleetVerb('bulk_verbs.show_parts', True)(options)
     asked = asked_of(options)
     from robot_swarm_orch.cli.verbs.bulk_verbs import act_at_once
     return on_fleet(lambda client, _: act_at_once(client, options, asked), options)

@@ -7,10 +7,10 @@ from robot_swarm_orch.cli.common import add_command, add_json, add_site_file, Fl
 
 def add_glances(verbs) -> None:
     """Add `swarm robots` and `swarm leader`."""
-    command = add_command(verbs, 'robots', FleetVerb('fleet_verbs.show_robots'))
+    command = add_command(verbs, 'robots', FleetVerb('fleet_verbs.show_robots', True))
     add_json(command)
     add_site_file(command)
-    add_json(add_command(verbs, 'leader', FleetVerb('fleet_verbs.show_leader')))
+    add_json(add_command(verbs, 'leader', FleetVerb('fleet_verbs.show_leader', True)))
 
 
 def add_stop(verbs) -> None:

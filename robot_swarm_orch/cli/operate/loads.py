@@ -50,7 +50,7 @@ def add_loads(verbs: Subcommands) -> None:
 def _where(options: argparse.Namespace) -> int:
     if options.out:
         check_name(options.out)
-    return FleetVerb('load_verbs.show_load')(options)
+    return FleetVerb('load_verbs.show_load', True)(options)
 
 
 def slot_words(options: argparse.Namespace) -> List[SlotWord]:

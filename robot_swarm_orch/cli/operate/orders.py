@@ -91,7 +91,7 @@ def add_order(verbs) -> None:
 
 def add_orders(verbs) -> None:
     """Add `swarm orders`."""
-    command = add_command(verbs, 'orders', FleetVerb('order_verbs.show_orders'))
+    command = add_command(verbs, 'orders', FleetVerb('order_verbs.show_orders', True))
     add = command.add_argument
     add('--state', action='append', default=[], metavar='NAME',
         help='only orders in this state, such as accepted (waiting) or in_doubt; may be repeated '
@@ -120,7 +120,7 @@ def add_orders(verbs) -> None:
 
 def add_group(verbs) -> None:
     """Add `swarm group`."""
-    command = add_command(verbs, 'group', FleetVerb('group_verbs.show_group'))
+    command = add_command(verbs, 'group', FleetVerb('group_verbs.show_group', True))
     command.add_argument('group', metavar='NAME', help='name of the order group')
     command.add_argument('--follow', action='store_true',
                          help='print changes until all orders have ended; exit status 0 if all '

@@ -20,7 +20,8 @@ def add_site(verbs: Subcommands) -> None:
                           'it while robots drive.')
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
     for name, (verb, summary) in _ACTS.items():
-        act = add_command(acts, name, FleetVerb(f'site_verbs.{verb}'), summary=summary)
+        act = add_command(acts, name, FleetVerb(f'site_verbs.{verb}', name in ('show', 'history')),
+                          summary=summary)
         if name in ('plan', 'apply'):
             act.add_argument('file', metavar='FILE', help='the changed site file')
         if name == 'plan':

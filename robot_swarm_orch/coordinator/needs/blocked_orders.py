@@ -6,7 +6,7 @@ Finds the open orders that wait for a person, by the reasons that `swarm why` gi
 An order that waits for another order, or for a robot that has one, shares the cause of that order.
 """
 
-from typing import Collection, Dict, Iterator, List, Optional, Union
+from typing import Collection, Dict, Iterator, List, Optional
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
@@ -14,7 +14,7 @@ from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
 from robot_swarm_orch.coordinator.needs.grouping import Entry, Grouping
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.needs import cause_key, place_in
+from robot_swarm_orch.domain.needs import BY_OPERATOR, cause_key, place_in
 from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import Code, PERSON, Reason
 from robot_swarm_orch.types import OrderKind
@@ -22,8 +22,8 @@ from robot_swarm_orch.types import OrderKind
 PATIENCE_MS = 10_000
 """An order counts as blocked when nothing has happened to it for this long."""
 
-_BY_OPERATOR = Bar.PAUSED, Bar.MANUAL, Bar.STOPPED, Bar.ALARM
 _OCCUPIED = OrderReason.PLACE_HOLDS_LOAD, OrderReason.PLACE_OCCUPIED
+_BATTERY = Bar.CHARGING, Bar.LOW_BATTERY
 _CIRCLE = 'circular_wait'
 
 
@@ -37,8 +37,8 @@ class BlockedOrders:
         self._entries: Dict[str, Optional[Entry]] = {}
         self._awaited: Dict[str, Entry] = {}  # `key` is the awaited order
         self._able: List[str] = []
-        self._lanes: Dict[Optional[Lane], Union[None, Reason, OrderRecord]] = {}
-        self._is_complete = False
+        self._lanes: Dict[Optional[Lane], Optional[Entry]] = {}
+        self._is_complete = self._is_charging = False
         self.grouping = Grouping()
 
     def steps(self) -> Iterator[int]:
@@ -51,6 +51,7 @@ class BlockedOrders:
             if not self._is_out(name):
                 self._able.append(name)
             yield 1
+        self._is_charging = self._chargers_make_progress()
         for order in filter(None, map(state.live.get, tuple(state.waiting))):
             if order.held_ms or order.order_id not in backlog:
                 self._look_at(order, self._dispatch.status_of(order).reason)
@@ -60,7 +61,8 @@ class BlockedOrders:
                     lane = None  # the answer is the same for all of these
                 if lane not in self._lanes:
                     yield from self._look_at_lane(lane, backlog.lane(order.order_id))
-                self._take_verdict(order, self._lanes[lane])
+                if entry := self._lanes[lane]:
+                    self._entries[order.order_id] = entry._replace(order_id=order.order_id)
             yield 1
         self._is_complete = True
         for order_id in {**self._entries, **self._awaited}:
@@ -79,11 +81,11 @@ class BlockedOrders:
                 self._awaited[name] = Entry(name, parts[0].order_id, '')
             return
         bar = Bar.ALARM if state.alarms.holds(robot) else self._view.why_not_begin(robot)
-        if bar in _BY_OPERATOR and robot not in self._stuck_robots:
+        if bar in BY_OPERATOR and robot not in self._stuck_robots:
             if self._has_waited(order):
                 self._entries[name] = Entry(name, bar.name, bar(who=robot, count=1), robot=robot)
         elif order.wait_ms or robot in self._stuck_robots or _needs_person(bar):
-            self._entries[name] = Entry(name, f'robot {robot}', '', robot=robot)
+            self._entries[name] = _waiting_for(robot)._replace(order_id=name)
         elif order.held_ms or self._view.parts.containment.set_aside(order):
             self._look_at(order, self._dispatch.status_of(order).reason)
         elif detained := self._dispatch.round.claims.detained.get(robot):
@@ -125,37 +127,42 @@ class BlockedOrders:
         """Return whether a robot will take no further order until a person acts."""
         bar = self._rules.why_not_idle(robot) or self._rules.why_no_order(robot)
         return (_needs_person(bar) or robot in self._state.pauses.drained
-                or self._blocked_order_of(robot) is not None)
+                or robot in self._stuck_robots or self._blocked_order_of(robot) is not None)
 
-    def _blocked_order_of(self, robot: str) -> Optional[OrderRecord]:
-        order = self._state.live.get(self._state.robots[robot].order_id)
-        return order if order and self._entry_of(order.order_id) else None
+    def _blocked_order_of(self, robot: str) -> Optional[Entry]:
+        return self._entry_of(self._state.robots[robot].order_id)
+
+    def _chargers_make_progress(self) -> bool:
+        """Return whether some robot charges or is on its way there, so that others will, too."""
+        state = self._state
+        ordered = (order.robot for order in map(state.live.__getitem__, state.busy())
+                   if order.leg_kind == OrderKind.CHARGE and order.robot)
+        return any(name not in self._stuck_robots for name in (
+            *ordered, *(name for name, at in self._dispatch.fleet.charging.waits() if at)))
 
     def _look_at_lane(self, key: Optional[Lane], lane: Lane) -> Iterator[int]:
-        """Find why no robot will take the orders of a lane: a reason, or a blocked order."""
+        """Find why no robot will take the orders of a lane, if none will."""
         self._lanes[key] = None
         for name in self._able:
             if lane.robot in ('', name):
-                if not _needs_person(self._rules.why_not(name, lane)):
+                bar = self._rules.why_not(name, lane)
+                if self._is_charging if bar in _BATTERY else not _needs_person(bar):
                     return
                 yield 1
         found: List[Optional[Code]] = []
         for name in [lane.robot] if lane.robot else self._state.keeper.enrolled_names():
-            found.append(self._rules.why_not(name, lane))
-            if found[-1] is Bar.BUSY and (order := self._blocked_order_of(name)):
-                self._lanes[key] = order
+            bar = self._rules.why_not(name, lane)
+            if bar is Bar.BUSY and name in self._state.pauses.drained:
+                bar = Bar.DRAINED
+            elif not _needs_person(bar) and (awaited := self._blocked_order_of(name) or (
+                    _waiting_for(name) if name in self._stuck_robots else None)):
+                self._lanes[key] = awaited._replace(is_movable=False, is_direct=False)
                 return
-            if found[-1] is Bar.BUSY and name in self._state.pauses.drained:
-                found[-1] = Bar.DRAINED
+            found.append(bar)
             yield 1
-        self._lanes[key] = bars.who_could(found, lane).needing_person()
-
-    def _take_verdict(self, order: OrderRecord, verdict: Union[None, Reason, OrderRecord]) -> None:
-        name = order.order_id
-        if isinstance(verdict, OrderRecord):
-            self._awaited[name] = Entry(name, verdict.order_id, '')
-        elif verdict:
-            self._entries[name] = Entry(name, cause_key(verdict), verdict, robot=order.only_robot)
+        if all(bar in _BATTERY or _needs_person(bar) for bar in found):
+            why = bars.who_could(found, lane)
+            self._lanes[key] = Entry('', cause_key(why), why, robot=lane.robot)
 
     def _entry_of(self, order_id: str) -> Optional[Entry]:
         """Return the entry of an order, by the chain of orders that it waits for."""
@@ -172,6 +179,11 @@ class BlockedOrders:
                 self._entries[name] = found and found._replace(
                     order_id=name, is_movable=False, is_direct=found.key == _CIRCLE)
         return self._entries.get(order_id)
+
+
+def _waiting_for(robot: str) -> Entry:
+    """Return the entry of an order that joins the row of a robot."""
+    return Entry('', f'robot {robot}', '', robot=robot)
 
 
 def _needs_person(bar: Optional[Code]) -> bool:

@@ -138,7 +138,7 @@ def render(document: dict) -> str:
         for method, operation in methods.items():
             lines += _operation(path, method, operation, schemas)
     lines.append('<h2>WebSocket /ws</h2><p>Streams orders, robots, fleet status and, on request, '
-                 'frames of all robots as JSON messages: '
+                 'frames of all robots, alerts and what needs attention as JSON messages: '
                  '<code>?topics=orders,robots,fleet&amp;after=&lt;event id&gt;</code>. A browser '
                  'sends its token as the subprotocol <code>bearer.&lt;token&gt;</code>, together '
                  'with <code>swarm.v1</code>. Close codes: 4008, the client is too slow (the '

@@ -13,12 +13,14 @@ from random import Random
 from typing import Callable, cast, Dict, List, NamedTuple, Tuple, Union
 
 from robot_swarm_orch.gateway.supervision import finish_cleanups, LOG, Supervised, Trouble
+from robot_swarm_orch.gateway.webhooks.attention import Notifier, RowSource
 from robot_swarm_orch.gateway.webhooks.backlog import Backlog
 from robot_swarm_orch.gateway.webhooks.event_messages import ENDS, EventMessage, GAP
 from robot_swarm_orch.gateway.webhooks.intake import Intake
 from robot_swarm_orch.gateway.webhooks.log_reader import LogReader
 from robot_swarm_orch.gateway.webhooks.position_file import Position, PositionFile
-from robot_swarm_orch.gateway.webhooks.receivers import COLLECTORS, load_receivers, Receiver
+from robot_swarm_orch.gateway.webhooks.receivers import (
+    ATTENTION_EVENTS, COLLECTORS, load_receivers, Receiver)
 from robot_swarm_orch.gateway.webhooks.sinks import sink_of, Source, Undeliverable, Untaken
 from robot_swarm_orch.gateway.webhooks.telemetry import Reporter
 from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
@@ -162,15 +164,16 @@ class Delivery:
             self._disk.set('')
 
 
-_Worker = Union[Delivery, Intake, Reporter]
-_PARTS = {Delivery: 'events', Intake: 'orders', Reporter: 'telemetry'}
+_Worker = Union[Delivery, Intake, Reporter, Notifier]
+_PARTS = {Delivery: 'events', Intake: 'orders', Reporter: 'telemetry', Notifier: 'attention'}
 
 
 class Deliveries:
     """All receivers of a gateway, in its own event loop."""
 
     def __init__(self, port: FleetPort, webhooks_file: str, webhooks_dir: str,
-                 wall_clock: Callable[[], float], count: Callable[[str], None]):
+                 wall_clock: Callable[[], float], count: Callable[[str], None],
+                 rows: RowSource = lambda: None):
         """Read who they are, and how far each is; '': nobody. Raises ConfigError."""
         receivers = load_receivers(webhooks_file) if webhooks_file else ()
         log = LogReader(port) if receivers else None
@@ -182,7 +185,11 @@ class Deliveries:
         reporters = [
             Reporter(receiver, sink_of(receiver, wall_clock, port, webhooks_dir), port, count)
             for receiver in receivers if receiver.telemetry_s]
-        workers: List[_Worker] = [*self._couriers, *self.intakes, *reporters]
+        notifiers = [
+            Notifier(receiver, sink_of(receiver, wall_clock, port, webhooks_dir), webhooks_dir,
+                     rows, wall_clock, count)
+            for receiver in receivers if not receiver.events.isdisjoint(ATTENTION_EVENTS)]
+        workers: List[_Worker] = [*self._couriers, *self.intakes, *reporters, *notifiers]
         self._tasks: Dict[_Worker, Supervised] = {
             one: Supervised(f'the task for {_PARTS[type(one)]} of {one.name}', one.run, count)
             for one in workers}

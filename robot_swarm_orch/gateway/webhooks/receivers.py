@@ -21,6 +21,8 @@ from robot_swarm_orch.util.yaml_files import read_yaml
 
 EVENTS = tuple(f'order.{state}' for state in STATES if state not in ('unknown', 'refused'))
 """Types of events that a receiver may choose from; a `gap` is told to all."""
+ATTENTION_EVENTS = RAISED, CLEARED = 'attention.raised', 'attention.cleared'
+"""Further types, which a receiver gets only if it names them."""
 SECRET_PREFIX, SECRET_BYTES = 'whsec_', (24, 64)
 RECEIVERS_MAX = 16
 TIMEOUT_S = 10.0
@@ -142,10 +144,13 @@ def _secrets(given: Mapping[str, Json]) -> Tuple[bytes, ...]:
 def _events(given: Mapping[str, Json]) -> FrozenSet[str]:
     chosen = given.get('events', list(EVENTS))
     check(isinstance(chosen, list) and bool(chosen),
-          'events must be a list such as [order.done, order.failed]; omit it for all events')
+          'events must be a list such as [order.done, order.failed]; omit it for all events '
+          'of orders')
+    known = EVENTS if str(given['url']).partition(':')[0] in COLLECTORS else (
+        *EVENTS, *ATTENTION_EVENTS)
     for event in chosen:
-        check(event in EVENTS, f'unknown event {event!r}{did_you_mean(str(event), EVENTS)}; known '
-              f'events: {", ".join(EVENTS)}')
+        check(event in known, f'unknown event {event!r}{did_you_mean(str(event), known)}; known '
+              f'events: {", ".join(known)}')
     return frozenset(chosen)
 
 

@@ -36,6 +36,7 @@ _LOOK_EVERY_S = 0.02
 _AT_ONCE = 100
 GONE_S = 15.0
 """Who follows something gives up when nobody has led for so long; an election takes less."""
+_FIRST_SITE_S, _FURTHER_SITES_S = 3.0, 1.0  # for their discovery
 
 
 class NoAnswer(SwarmError):
@@ -136,6 +137,15 @@ class FleetClient(Connection):
     def is_paused(self) -> bool:
         """Return whether the fleet is simulated and its simulation is paused."""
         return is_paused(self.clock.simulation)
+
+    def only_other_site(self) -> str:
+        """Return the id of the only site on the domain, unless it is this one; else ''."""
+        def is_here() -> bool:
+            return self.site_id in sites_on(self.node)
+        if not self.wait(min(self._timeout_s, _FIRST_SITE_S), lambda: bool(sites_on(self.node))):
+            return ''
+        sites = [] if self.wait(_FURTHER_SITES_S, is_here) else sites_on(self.node)
+        return sites[0] if len(sites) == 1 else ''
 
     def what_to_check(self) -> str:
         """Return the advice for a fleet that does not answer."""

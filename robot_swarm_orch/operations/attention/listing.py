@@ -16,6 +16,8 @@ from robot_swarm_orch.operations.insight.picture import Picture
 from robot_swarm_orch.operations.upkeep.finding import Finding
 from robot_swarm_orch.operations.upkeep.findings import check
 
+_FAILED = Bar.LOST, Bar.OFFLINE, Bar.NEVER_CONNECTED, Bar.NOT_READY, Bar.STRAY_LOAD
+
 
 def rows_of(picture: Picture, findings: Iterable[Finding] = (),
             offline_coordinators: Iterable[str] = ()) -> List[Row]:
@@ -80,6 +82,9 @@ def _cause_of(group: OrderGroup, causes: Dict[str, int]) -> Optional[int]:
         names.append(f'alarm {why.args["area"]}')
     elif 'device' in why.args or why.code is OrderReason.CHARGER_DEAD:
         names.append(f'device {why.args.get("device") or why.args["place"]}')
+    elif why.code is OrderReason.NO_ROBOT and all(bar.code in _FAILED for bar in why.args['bars']):
+        names += [f'robot {robot}' for robot in group.robots] or [
+            name for name in causes if name.startswith('robot ')]
     if why.part(Bar.STOPPED):
         names += [STOP, *(f'robot {robot}' for robot in group.robots[:1])]
     if why.part(Bar.ALARM):

@@ -29,10 +29,16 @@ def of_blocked(picture: Picture, group: OrderGroup) -> Row:
                                                      group.movable[:_REDIRECTS_MAX])]
     if group.direct and group.key != OTHERS:
         found.append(remedies.cancel(group.direct))
-    advice = _ADVICE.get(why.code) or _advice(group, why) or (
+    return _row(ORDER_BLOCKED, group, ('is blocked', 'are blocked'), why, _advice(group, why),
+                found, DELAY_S)
+
+
+def _advice(group: OrderGroup, why: Reason) -> str:
+    if why.part(Bar.CHARGING, Bar.LOW_BATTERY):
+        return 'check that a charger is free and reachable, and that a full battery is enough'
+    return _ADVICE.get(why.code) or why.remedy(True, order=group.orders[0]) or (
         'resolve this, choose another destination, or cancel the order' if group.movable
         else 'resolve this, or cancel the order')
-    return _row(ORDER_BLOCKED, group, ('is blocked', 'are blocked'), why, advice, found, DELAY_S)
 
 
 def of_failed(group: OrderGroup) -> Row:
@@ -56,10 +62,6 @@ def _row(kind: str, group: OrderGroup, verbs: Sequence[str], why: Reason, advice
                sentence(advice), Subject('order', group.orders[0]), group.key.partition(' ')[0],
                place=next(iter(group.places), ''), robots=group.robots, orders=group.orders,
                order_count=group.count, remedies=tuple(found), for_s=group.for_s, delay_s=delay_s)
-
-
-def _advice(group: OrderGroup, why: Reason) -> str:
-    return why.remedy(True, order=group.orders[0])
 
 
 def _unblocking(picture: Picture, group: OrderGroup, why: Reason) -> List[Remedy]:

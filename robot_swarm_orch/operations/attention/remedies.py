@@ -115,6 +115,18 @@ def resuming(picture: Picture, robots: Sequence[str] = ()) -> List[Remedy]:
             *(_act('resume', f'Resume {name}', check, area=name) for name in areas[:_BUTTONS_MAX])]
 
 
+def starting(robot: str) -> Remedy:
+    """Return what lets a robot drive that waits for its first order."""
+    return _act('resume', f'Let {robot} drive', f'Check that {robot} may move.', robots=[robot])
+
+
+def enrol(robot: str) -> Remedy:
+    """Return the registration of a robot at the place where it stands."""
+    return Remedy('enrol', f'Add {robot} to the fleet', f'/robots/{_in_path(robot)}/enrol', {},
+                  (Input('place', 'Where it stands'),), f'Check that {robot} really stands there.',
+                  role='admin')
+
+
 def undraining(robots: Sequence[str]) -> List[Remedy]:
     """Return what gives orders to drained robots again."""
     return [_act('undrain', f'Return {name} to service', robots=[name])

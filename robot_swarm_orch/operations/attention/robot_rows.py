@@ -103,7 +103,8 @@ def _other_fault(picture: Picture, report: Report) -> Optional[Row]:
     code = cause.text.code.name
     return replace(_about(robot, ROBOT_FAULT, f'{robot} {code}', 'needs help',
                           f'It {cause.text.operator_text}', sentence(cause.operator_remedy)),
-                   code=code, place=_place(picture, *report.held[:1]), delay_s=_OTHER_FAULT_S)
+                   code=code, place=_place(picture, *report.held[:1]), delay_s=_OTHER_FAULT_S,
+                   remedies=(remedies.enrol(robot),) * (cause.text.code is Why.UNENROLLED))
 
 
 def _with_incident(picture: Picture, incident: OpenIncident, own: Optional[Row]) -> Row:
@@ -149,7 +150,9 @@ def _unstalling(picture: Picture, stall: Stall) -> List[Remedy]:
     if code is StallCause.STOPPED_ROBOT and picture.mode_in_view(culprit) == Mode.MANUAL:
         return remedies.ending_manual_mode([culprit])
     if code is StallCause.STOPPED_ROBOT:
-        return remedies.resuming(picture, [culprit])
+        report = picture.reports.get(culprit)
+        is_new = report is not None and report.safety == Reason.FIRST_ORDER
+        return [remedies.starting(culprit)] if is_new else remedies.resuming(picture, [culprit])
     if code is StallCause.CLOSED and picture.site and view:
         node = picture.site.node_named(culprit)
         return [*remedies.reopening(picture, [] if node is None else [node]),

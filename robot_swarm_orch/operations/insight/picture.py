@@ -9,6 +9,7 @@ import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.domain import own_places
 from robot_swarm_orch.domain.needs import Needs
 from robot_swarm_orch.domain.obstacle_list import ReportedObstacle
 from robot_swarm_orch.domain.reasons import Reason
@@ -188,6 +189,11 @@ class Picture:
         """Return the command line of `swarm` that does something to this fleet, as it is typed."""
         site = () if self.site_id == DEFAULT_SITE else ('--site', self.site_id)
         return f'`{shlex.join(("swarm", *words, *site))}`'
+
+    def own_place(self, robot: str, node: int) -> str:
+        """Return the place of a robot's order, if it is one of several at a node; else ''."""
+        own = self.waits.get(own_places.row_name(robot))
+        return own.holder if own is not None and own.node == node else ''
 
     def place(self, node: int) -> str:
         """Return the name of the place at a node, '' if it has none or no site is known."""

@@ -7,7 +7,6 @@ from typing import Optional
 from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
 from robot_swarm_orch.operations.insight.cause import Cause, CauseCode
 from robot_swarm_orch.operations.insight.cause_table import Part, Why
-from robot_swarm_orch.operations.insight.locations import location
 from robot_swarm_orch.operations.insight.picture import Wait
 from robot_swarm_orch.operations.insight.remedies import closed_part, resuming, unblocking
 from robot_swarm_orch.operations.insight.stalls import first_stall
@@ -31,7 +30,7 @@ def authority(subject: Subject) -> Cause:
                          wait.node)
     if wait is None or wait.node in subject.report.held:
         return subject.cause(Why.GRANT) if subject.is_stopped else drive(subject, Why.SLOWING)
-    node, holder, target = wait.node, wait.holder, location(picture.site, wait.node)
+    node, holder, target = wait.node, wait.holder, subject.located(wait.node)
     if wait.kind in _FOR_ROBOT and holder:
         return subject.cause(_FOR_ROBOT[wait.kind], node, holder, target=target)
     if wait.kind == 'barred' and picture.site and picture.site.deep_lane_at(node) and (

@@ -31,6 +31,10 @@ class Subject:
         """Return what its diagnostics report about a topic, '' for nothing."""
         return self.picture.lack(self.robot, topic)
 
+    def located(self, node: int) -> str:
+        """Return a node by name; of the places of a rack, the one that its order uses."""
+        return self.picture.own_place(self.robot, node) or location(self.picture.site, node)
+
     @property
     def robot(self) -> str:
         return self.report.robot
@@ -75,7 +79,7 @@ class Subject:
 
     @property
     def place(self) -> str:
-        return location(self.picture.site, self.node) if self.report.held else 'its position'
+        return self.located(self.node) if self.report.held else 'its position'
 
     @property
     def at(self) -> str:
@@ -84,7 +88,7 @@ class Subject:
     @property
     def goal(self) -> str:
         goal = self.report.goal
-        return location(self.picture.site, goal) if goal >= 0 else 'the end of its reserved route'
+        return self.located(goal) if goal >= 0 else 'the end of its reserved route'
 
     @property
     def percent(self) -> float:

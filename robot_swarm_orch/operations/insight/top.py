@@ -73,7 +73,8 @@ def _says(cause: Cause) -> str:
 
 def _place(picture, report: Report) -> str:
     """Return where a robot is: the place, or its point [m]."""
-    place = picture.place(report.held[0]) if len(report.held) == 1 else ''
+    node = report.held[0] if len(report.held) == 1 else -1
+    place = picture.own_place(report.robot, node) or picture.place(node)
     return place or f'{report.pose.x_m:.1f} {report.pose.y_m:.1f}'
 
 

@@ -42,6 +42,7 @@ class ActorSetup:
     workers: bool = False
     plugins: bool = False
     clean_up_from_s: Optional[float] = None  # see `sim/scenarios/stall_check.py`
+    checks_attention: bool = False  # see `sim/scenarios/attention_check.py`
 
 
 def with_plugins(options: FleetOptions, plugins: FaultyPlugins) -> FleetOptions:

@@ -50,7 +50,8 @@ def _actors(top: Section) -> ActorSetup:
     stops_from_s, clean_up_from_s = (given.number(key, 0.0) if key in given else None
                                      for key in ('stops_from_s', 'clean_up_from_s'))
     return ActorSetup(clients if 'clients' in given else None, stops_from_s,
-                      given.flag('workers'), given.flag('plugins'), clean_up_from_s)
+                      given.flag('workers'), given.flag('plugins'), clean_up_from_s,
+                      given.flag('checks_attention'))
 
 
 def _check_needs(top: Section, site: Site, script: Script) -> None:
@@ -84,6 +85,8 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
                   (workers.suits(site), f'add this to the site: {workers.SITE}')]
     if actors.clean_up_from_s is not None:
         needs += [(script.check_log, 'add `check_log: true`')]
+    elif actors.checks_attention:
+        needs += [(False, 'add `clean_up_from_s`, from which on the list is checked')]
     if unmet := [advice for is_met, advice in needs if not is_met]:
         raise top.error(f'these actors cannot run: {"; ".join(unmet)}')
     if script.checks == 'breakdowns' and any(one.order.legs for one in script.orders):

@@ -19,6 +19,7 @@ from robot_swarm_orch.sim.actors.recovery_check import RecoveryCheck
 from robot_swarm_orch.sim.engine.options import STEP_S
 from robot_swarm_orch.sim.engine.participants import Actor, Observer, Sampler
 from robot_swarm_orch.sim.scenarios.actions import Director
+from robot_swarm_orch.sim.scenarios.attention_check import CheckedEnding
 from robot_swarm_orch.sim.scenarios.breakdown_checkers import BreakdownCheckers
 from robot_swarm_orch.sim.scenarios.checking import Checker
 from robot_swarm_orch.sim.scenarios.encounters import EncounterLog
@@ -91,8 +92,8 @@ class Run:
         if self.recovery is not None:
             self.observers.append(self.recovery)
         if script.actors.clean_up_from_s is not None:
-            self.observers.append(
-                Ending(fleet, script.actors.clean_up_from_s, self.director.add_written))
+            self.observers.append((CheckedEnding if script.actors.checks_attention else Ending)(
+                fleet, script.actors.clean_up_from_s, self.director.add_written))
         if isinstance(fleet.judges, Observer):
             self.observers.append(fleet.judges)
 

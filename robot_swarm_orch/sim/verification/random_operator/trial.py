@@ -11,6 +11,7 @@ from typing import Collection, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
 from robot_swarm_orch.sim.checkers.liveness_checks import STALL
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
+from robot_swarm_orch.sim.scenarios.attention_check import HANDS_OFF_MAX_S
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.scenarios.stall_check import ENDING_MAX_S
 from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
@@ -49,7 +50,8 @@ def record(seed: int, storage: bool = False, checks_stalls: bool = False,
     setup = with_surroundings(draw_setup(seed, storage), surroundings, folder, ordinary_day)
     work_s = setup['duration_s']
     if checks_stalls:
-        setup.update(duration_s=work_s + ENDING_MAX_S, actors={'clean_up_from_s': work_s})
+        setup.update(duration_s=work_s + ENDING_MAX_S + 2 * HANDS_OFF_MAX_S,
+                     actors={'clean_up_from_s': work_s, 'checks_attention': True})
     run = Run(load_scenario(setup))
     fleet, client = run.fleet, run.director.client
     assert client is not None

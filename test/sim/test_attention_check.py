@@ -1,0 +1,43 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The checker of the list of what needs a person finds a reason that wrongly claims to pass."""
+
+import pytest
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import NOBODY
+from robot_swarm_orch.sim.checkers.attention_checks import AttentionChecker, Body, UNLISTED
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.sites.generator import PERIODS
+
+BURIED = {
+    'site': {'name': 'lane', 'nodes': {'a': [0, 0], 'd': [0, 3], 'l1': [4, 0], 'l2': [7, 0]},
+             'edges': [['a', 'd'], ['a', 'l1'], ['l1', 'l2']],
+             'places': {'dock': ['station', 'd'], 'L1': ['storage', 'l1'],
+                        'L2': ['storage', 'l2']},
+             'deep_lanes': {'bulk': {'places': ['L1', 'L2'], 'access': 'lifo'}}},
+    'robots': {'r1': {'at': 'dock'}}, 'pallets': {'stock': {'L1': 'P', 'L2': 'Q'}},
+    'orders': [{'order_id': 'dig', 'kind': 'move', 'pick': 'L2', 'drop': 'dock', 'at_s': 2}],
+    'duration_s': 200, 'step_s': 0.1, 'coordinators': 1, 'check_log': True,
+    'coordinator': PERIODS, 'expect': [{'battery_never_below': 0}],
+    'actors': {'clean_up_from_s': 3, 'checks_attention': True}}
+
+
+@pytest.mark.tier('commit')
+def test_a_buried_load_whose_reason_needs_nobody_is_found(monkeypatch):
+    assert run_scenario(load_scenario(BURIED)).violations == ()
+    monkeypatch.setattr(OrderReason.BURIED, 'who', NOBODY)
+    (violation,) = run_scenario(load_scenario(BURIED)).violations
+    assert UNLISTED in violation and violation.endswith('lacks dig')
+
+
+@pytest.mark.parametrize(('body_at', 'is_found'), [
+    (lambda time_s: Body((0.0, 0.0), 0.5, ''), True),
+    (lambda time_s: Body((time_s, 0.0), 0.5, 'a later repetition'), True),
+    (lambda time_s: Body((0.0, 0.0), 0.5 + time_s % 20 / 100, ''), True),
+    (lambda time_s: Body((time_s, 0.0), 0.5, 'other'), False),
+    (lambda time_s: Body((0.0, 0.0), time_s / 200, ''), False)])
+def test_an_order_may_wait_unlisted_only_while_a_robot_works_or_charges(body_at, is_found):
+    checker = AttentionChecker(0.0)
+    for time_s in range(120):
+        checker.feed(time_s, {'waits': 0, 'other': 1}, ['other'], [body_at(time_s)])
+    assert bool(checker.violations) == is_found
