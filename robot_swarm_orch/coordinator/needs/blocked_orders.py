@@ -47,12 +47,13 @@ class BlockedOrders:
         for order in filter(None, map(state.live.get, state.busy())):
             self._look_at_running(order)
             yield 1
-        for name in state.keeper.enrolled_names():
+        waiting = tuple(state.waiting)
+        for name in state.keeper.enrolled_names() if waiting else ():
             if not self._is_out(name):
                 self._able.append(name)
             yield 1
         self._is_charging = self._chargers_make_progress()
-        for order in filter(None, map(state.live.get, tuple(state.waiting))):
+        for order in filter(None, map(state.live.get, waiting)):
             if order.held_ms or order.order_id not in backlog:
                 self._look_at(order, self._dispatch.status_of(order).reason)
             elif self._has_waited(order):

@@ -4,7 +4,7 @@
 
 from typing import Dict, Iterable, List, NamedTuple, Tuple
 
-from robot_swarm_orch.coordinator.state.failures import Failures
+from robot_swarm_orch.coordinator.state.failures import Failure
 from robot_swarm_orch.domain.needs import LISTED_MAX, OrderGroup, OTHERS
 
 CAUSES_MAX = 20
@@ -76,7 +76,7 @@ def _distinct(names: Iterable[str]) -> Tuple[str, ...]:
     return tuple(dict.fromkeys(filter(None, names)))
 
 
-def failed_orders(failures: Failures) -> Grouping:
+def failed_orders(failures: Iterable[Failure]) -> Grouping:
     """Return the failed orders by cause."""
     grouping = Grouping()
     for one in failures:

@@ -15,6 +15,7 @@ from robot_swarm_orch.coordinator.recovery.lost_work import work_incident, work_
 from robot_swarm_orch.coordinator.recovery.stock_differences import stock_incident
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.stalls.monitor import StallMonitor
+from robot_swarm_orch.coordinator.state.failures import Failure
 from robot_swarm_orch.domain.charging import NO_CURRENT
 from robot_swarm_orch.domain.needs import LISTED_MAX, Needs, OpenIncident
 from robot_swarm_orch.domain.order_reasons import Bar
@@ -49,16 +50,17 @@ class NeedsSurvey:
         self._leader = leader
         self._pass: Optional[Tuple[Dispatch, Generator[int, None, _Found]]] = None
         self._found: Optional[_Found] = None
-        self._failed, self._failed_version = Grouping(), -1
+        self._failures: Tuple[Failure, ...] = ()
+        self._failed = Grouping()
 
     def needs(self, now_ms: int, devices: Mapping[str, str]) -> Optional[Needs]:
         """Do some work; return None until the first pass is complete. devices: their states."""
         self._work()
         if self._found is None:
             return None
-        failures = self._leader.availability.state.failures
-        if failures.version != self._failed_version:
-            self._failed, self._failed_version = failed_orders(failures), failures.version
+        failures = tuple(self._leader.availability.state.failures)
+        if failures != self._failures:
+            self._failures, self._failed = failures, failed_orders(failures)
         troubles = DeviceTrouble.codes()
         return replace(
             self._found.needs, blocked=self._found.blocked.groups(now_ms),

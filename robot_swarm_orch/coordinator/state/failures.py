@@ -41,13 +41,12 @@ class Failure(NamedTuple):
 
 
 class Failures:
-    """Iterating yields the oldest first; `version` counts changes."""
+    """Iterating yields the oldest first."""
 
     def __init__(self, plain: tuple = ()):
         """Start with what `to_plain` returned."""
         self._open: Dict[str, Failure] = {}
         self._by_successor: Dict[Tuple[str, str], Set[str]] = {}
-        self.version = 0
         for row in plain:
             self._add(Failure(*row[:len(Failure._fields)]))
 
@@ -97,7 +96,6 @@ class Failures:
         self._open[failure.order_id] = failure
         for successor in failure.successors:
             self._by_successor.setdefault(successor, set()).add(failure.order_id)
-        self.version += 1
 
     def _remove(self, order_id: str) -> None:
         failure = self._open.pop(order_id, None)
@@ -105,7 +103,6 @@ class Failures:
             self._by_successor[successor].discard(order_id)
             if not self._by_successor[successor]:
                 del self._by_successor[successor]
-            self.version += 1
 
 
 class _Fleet(Protocol):

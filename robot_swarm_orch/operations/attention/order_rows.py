@@ -18,7 +18,8 @@ _CLOSED = OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF
 _OCCUPIED = OrderReason.PLACE_HOLDS_LOAD, OrderReason.PLACE_OCCUPIED
 _ABSENT = OrderReason.PLACE_EMPTY, OrderReason.LOAD_NOT_FOUND
 _REDIRECTS_MAX = 3
-_ADVICE = {Bar.PAUSED: 'resume the robots when they may continue',
+_ADVICE = {Bar.DRAINED: 'return a robot to service',
+           Bar.PAUSED: 'resume the robots when they may continue',
            Bar.MANUAL: 'switch the robots back to automatic mode'}
 
 
@@ -36,7 +37,8 @@ def of_blocked(picture: Picture, group: OrderGroup) -> Row:
 def _advice(group: OrderGroup, why: Reason) -> str:
     if why.part(Bar.CHARGING, Bar.LOW_BATTERY):
         return 'check that a charger is free and reachable, and that a full battery is enough'
-    return _ADVICE.get(why.code) or why.remedy(True, order=group.orders[0]) or (
+    held = why.part(*_ADVICE)
+    return _ADVICE[held.code] if held else why.remedy(True, order=group.orders[0]) or (
         'resolve this, choose another destination, or cancel the order' if group.movable
         else 'resolve this, or cancel the order')
 
