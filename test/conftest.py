@@ -69,7 +69,7 @@ def pytest_addoption(parser):
 def pytest_cmdline_main(config):
     """Run the whole suite on all cores if pytest-xdist is there, unless `-n` says otherwise."""
     option = config.option
-    is_plain = not (has_paths(config) or option.collectonly or option.usepdb)
+    is_plain = not (option.help or has_paths(config) or option.collectonly or option.usepdb)
     if is_plain and getattr(option, 'numprocesses', 0) is None and not _is_worker(config):
         option.numprocesses = 'auto'
 
@@ -95,6 +95,8 @@ def pytest_configure(config):
     config.addinivalue_line('markers', 'real_time: its subject is real time; runs in one lane')
     config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
     option = config.option
+    if option.help:
+        return  # pytest has not parsed the other arguments
     if option.record_costs and (option.keyword or option.markexpr or '::' in str(config.args)):
         raise pytest.UsageError('--record-costs measures whole files: leave out -k, -m and ids')
     config.pluginmanager.import_plugin('fleet_fixtures')

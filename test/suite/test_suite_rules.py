@@ -277,3 +277,8 @@ def test_the_lists_name_tests_that_exist_and_give_reasons():
     for entry in read_expected_skips():
         assert list(TESTS.parent.glob(entry.tests.partition('::')[0])), entry
         assert entry.message and entry.why and entry.when in CONDITIONS, entry
+
+
+def test_the_help_lists_the_tiers(run):
+    status, output = run('--help')
+    assert status == 0 and '--commit' in output, output
