@@ -30,10 +30,17 @@ class NextUnits:
         self._keeper, self._units = keeper, units
         self._x, self._y = site.xy[:, 0].tolist(), site.xy[:, 1].tolist()
         self._resting_m = max(AT_NODE_M, site.pose_error_m)
+        self._cabin_at = {node: lift.cabin for node, lift in site.guards.items() if lift.is_lift}
 
     def off_m(self, pose: Pose, node: int) -> float:
         """Return how far a pose is from a node [m]."""
         return hypot(self._x[node] - pose.x_m, self._y[node] - pose.y_m)
+
+    def _to_drive_m(self, pose: Pose, node: int) -> float:
+        """Return how far a robot has to drive to a node; a ride in a lift is no distance [m]."""
+        if node in self._cabin_at:
+            return min(self.off_m(pose, level) for level in self._cabin_at[node])
+        return self.off_m(pose, node)
 
     def is_at(self, pose: Pose, node: int) -> bool:
         """Return whether a pose is on a node."""
@@ -63,7 +70,7 @@ class NextUnits:
         owned, wanted = keeper.owned[request.number], report.wanted
         told = (report.held, wanted, aim, keeper.last_seq[request.number], len(owned))
         if told == request.told and not self._is_there(report):
-            request.ahead_m = self.off_m(report.pose, request.end)
+            request.ahead_m = self._to_drive_m(report.pose, request.end)
             return ()
         request.told, request.aim = None, aim
         freed = tuple(owned.difference(report.held, wanted, request.beside))
@@ -94,7 +101,7 @@ class NextUnits:
             request.unit = Unit(1, wanted[0], 0.0)
             return False
         end = request.end = self._units.start(report) if wanted else report.held[-1]
-        request.ahead_m = self.off_m(report.pose, end)
+        request.ahead_m = self._to_drive_m(report.pose, end)
         self._next(request)
         by_pose = bool(wanted) and request.unit is None
         if by_pose and self._turns_back(report):
@@ -118,12 +125,13 @@ class NextUnits:
 
     def _turns_back(self, report: Report) -> bool:
         """Return whether a robot wants back to the node behind it, before what bars its way."""
-        a, b = report.wanted[-1], report.held[0]
-        if (a, b) not in self._units.edges or (
-                (b, a) in self._units.edges and report.safety not in _SEES_SOMETHING):
-            return False
-        return (self.off_m(report.pose, a) + self.off_m(report.pose, b)
-                < self._units.edges[a, b][0] + AT_NODE_M)
+        behind, edges = report.wanted[-1], self._units.edges
+        # The nodes that the lane locks beside it, such as a cabin's other levels, are held too.
+        return any(
+            (report.safety in _SEES_SOMETHING or (ahead, behind) not in edges)
+            and self.off_m(report.pose, behind) + self.off_m(report.pose, ahead)
+            < edges[behind, ahead][0] + AT_NODE_M
+            for ahead in report.held if (behind, ahead) in edges)
 
     def _next(self, request: ReservationRequest) -> None:
         """Find the unit that follows the base's end."""

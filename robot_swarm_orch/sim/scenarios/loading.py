@@ -97,7 +97,7 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     vehicles = replace(options.vehicles, options=VehicleOptions(maps=maps_of(versions)))
     script = with_verification(top, site, Script(
         replace(options, pallets=pallets, vehicles=vehicles), robots, orders, events,
-        parse_expectations(top, names, events, duration_s), parse_people(top), camera_model,
+        parse_expectations(top, names, events, duration_s), parse_people(top, site), camera_model,
         top.number('confirm_every_s', 0.0), recover_every_s, top.flag('check_log')))
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,

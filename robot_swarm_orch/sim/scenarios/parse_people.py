@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Parses the people of a scenario."""
 
-from typing import Tuple
+from dataclasses import replace
+from math import hypot
+from typing import List, Tuple
 
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.walking import Point, SPEED_MPS, Walk
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.util.sections import Section
 
@@ -13,12 +16,26 @@ _KEYS = ('at', 'walks_to', 'trigger_m', 'stay_s', 'speed_mps', 'radius_m', 'hidd
 _PEOPLE_MAX = 50
 
 
-def parse_people(top: Section) -> Tuple[Obstacle, ...]:
+def parse_people(top: Section, site: Site) -> Tuple[Obstacle, ...]:
     """Return the people, each where they stand at the start."""
     sections = top.items('people', _KEYS)
     if len(sections) > _PEOPLE_MAX:
         raise top.error(f'people has {len(sections)} items: at most {_PEOPLE_MAX} are simulated')
-    return tuple(map(_person, sections))
+    people = [_person(section) for section in sections]
+    return (*people, *(copy for person in people for copy in _at_other_levels(person, site)))
+
+
+def _at_other_levels(person: Obstacle, site: Site) -> List[Obstacle]:
+    """Return a person who stands in a lift as robots find them at the lift's other levels."""
+    lifts = [device for device in site.devices if device.is_lift and person.walk is None]
+    for lift in lifts:
+        cabins = [site.xy[node].tolist() for _, node in lift.levels]
+        for x_m, y_m in cabins:
+            right_m, up_m = person.x_m - x_m, person.y_m - y_m
+            if hypot(right_m, up_m) < site.footprint_radius_m:
+                return [replace(person, x_m=other[0] + right_m, y_m=other[1] + up_m)
+                        for other in cabins if other != [x_m, y_m]]
+    return []
 
 
 def _person(section: Section) -> Obstacle:

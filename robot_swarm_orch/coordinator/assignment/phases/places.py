@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.state.order_book import MISSES
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import OrderKind
 
 
 class Places(Phase):
@@ -49,11 +50,21 @@ class Places(Phase):
             return [events.OrderReleased(order.order_id, order.robot, why_not)]
         if order.state in saga.CARRYING:
             return self._put_back(order, claims)
-        if order.state == State.TO_WORK and not order.place('drop'):
-            free = [place for place in self.fleet.places.options(order)
-                    if not self.fleet.charging.why_no_charging(order, place, claims.places)]
-            return self._redirect(order, free, claims.places, '')
+        if (order.state == State.TO_WORK and order.leg_kind == OrderKind.CHARGE
+                and not order.present.drop):
+            return self._charger(order, claims.places)
         return []
+
+    def _charger(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
+        """Choose a charger for an order that names none, and another if it is out of reach."""
+        view, place = self.view, order.place('drop')
+        why_not = place and view.why_unreachable(order.robot, place)
+        if place and not why_not:
+            return []
+        free = [other for other in self.fleet.forecast.chargers_of(order.robot)
+                if other != place
+                and not self.fleet.charging.why_no_charging(order, other, chosen)]
+        return self._redirect(order, free, chosen, why_not)
 
     def _detain(self, order: OrderRecord, claims: Claims) -> None:
         """Let a loaded robot wait if it is cut off from its place, or early for an appointment."""
