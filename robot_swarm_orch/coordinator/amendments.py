@@ -38,7 +38,7 @@ def checked(event: DestinationChanged, view: Availability,
     if place in view.site.place_groups.get(drop, ()) and not view.state.slots.why_reserved(
             place, order.order_id):
         return replace(event, kept_place=place)
-    return replace(event, unusable=str(_why_unusable(order, event, view, groups)) or None)
+    return replace(event, unusable=_why_unusable(order, event, view, groups) or None)
 
 
 def warning(order_id: str, view: Availability) -> Optional[str]:

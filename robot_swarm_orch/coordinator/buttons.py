@@ -10,7 +10,9 @@ from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.device_polling import DevicePolling
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.buttons import Button, read_signal, signal_of, ticket_of
-from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
+from robot_swarm_orch.domain.error_codes import coded, Refusal, words_of
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import ButtonPress, Confirmation, DeviceRequest, DeviceState, Order
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -91,7 +93,7 @@ class Buttons:
             return False
         why_not = self._submit(now_s, _order_of(button, order_id))
         self._link(button.name).rejection = words_of(why_not)
-        return bool(why_not) and code_of(why_not) is not Refusal.QUEUE_FULL
+        return bool(why_not) and as_reason(why_not).code is not OrderReason.QUEUE_FULL
 
     def press(self, now_s: float, act: ButtonPress) -> str:
         """Submit the order of a call button that is pressed by name; return why not, or ''."""

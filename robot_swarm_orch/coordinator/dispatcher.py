@@ -12,9 +12,8 @@ while it reports driving (`robot_commands.py`). It starts a command once, howeve
 from dataclasses import dataclass
 from heapq import heappop, heappush
 
+from robot_swarm_orch.domain.ack_reasons import ASKS_AGAIN
 from robot_swarm_orch.types import Outcome
-
-_RETRY_REASONS = frozenset(('expired', 'stale_term', 'wrong_boot', 'busy'))
 
 
 @dataclass(slots=True)
@@ -78,7 +77,7 @@ class Dispatcher:
 
 
 def is_last_word(ack):
-    """Return whether an ack ends its command, rather than asking for it again or accepting it."""
+    """Return whether a CommandAcked ends its command; else it accepts it, or asks again."""
     if ack.outcome == Outcome.REJECTED:
-        return ack.reason not in _RETRY_REASONS
+        return ack.reason.code not in ASKS_AGAIN
     return ack.outcome in (Outcome.DONE, Outcome.FAILED, Outcome.IN_DOUBT)

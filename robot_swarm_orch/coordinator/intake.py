@@ -10,10 +10,11 @@ from typing import Callable, Iterable, Optional
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.load_following import followed_loads
 from robot_swarm_orch.domain.action_parameters import faults_of, PLAIN, Work
-from robot_swarm_orch.domain.error_codes import ALSO, code_of, coded, Fault, Refusal, words_of
+from robot_swarm_orch.domain.error_codes import ALSO, coded, Fault, Refusal, words_of
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import (
     ADDED_FIELDS, AFTER_MAX, CHOICES_MAX, is_group, Leg, Order)
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.domain.recurrence import ID_MAX, rule_of
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.workflow.place_groups import places_for, VISITS
@@ -187,7 +188,8 @@ def why_not_located(order: Order, ledger: Ledger, site: Site,
 
 def why_none(order_id, reason):
     """Return why an order is refused that is wanted only together with another, refused one."""
-    code = Refusal.QUEUE_FULL if code_of(reason) is Refusal.QUEUE_FULL else Refusal.INVALID
+    is_full = as_reason(reason).code is OrderReason.QUEUE_FULL
+    code = Refusal.QUEUE_FULL if is_full else Refusal.INVALID
     return coded(code, 'the all-or-none batch is rejected because of one order: order '
                  f'{order_id}: {words_of(reason)}')
 

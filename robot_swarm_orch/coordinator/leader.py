@@ -61,9 +61,9 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.tally import Tally
+from robot_swarm_orch.domain.ack_reasons import AckCode
 from robot_swarm_orch.site.node_names import lane_name
-from robot_swarm_orch.types import (
-    Ack, ButtonPress, FleetView, Mode, NO_PAYLOAD, Order, OrderStatus, Report)
+from robot_swarm_orch.types import Ack, ButtonPress, FleetView, Mode, Order, OrderStatus, Report
 from robot_swarm_orch.util.weak_methods import weakly
 from robot_swarm_orch.util.wording import first_few
 
@@ -74,9 +74,9 @@ class Leader:
     """
     One term of leading, from its first committed entry to the loss of the lead.
 
-    The replica keeps `voters`, `has_group_id` and `is_upgraded` up to date. The last two say what
-    the oldest release among the members can read: with `has_group_id`, next holders and mileage;
-    with `is_upgraded`, the events of `state/recalls.py`.
+    The replica keeps `voters` up to date, and what the oldest release among the members can read:
+    with `has_group_id`, next holders and mileage; with `is_upgraded`, the events of
+    `state/recalls.py`; with `may_store_codes`, the reasons of `state/stored_reasons.py`.
     """
 
     def __init__(self, parts: Context, state: FleetState, term: int, now_s: float):
@@ -85,7 +85,7 @@ class Leader:
         self._parts, self._containment = parts, parts.containment
         self.state, self.keeper, self.term = state, state.keeper, term
         self.node_id, self.voters, self.ros_time = config.node_id, config.voters, parts.ros_time
-        self.has_group_id = self.is_upgraded = False
+        self.has_group_id = self.is_upgraded = self.may_store_codes = False
         self.since_index, self._since_ms, self._since_s = state.index, state.time_ms, now_s
         self._in_flight = 0  # the index of the last batch of decisions
         self._traffic_tick = Periodic(config.traffic_period_s, now_s)
@@ -275,6 +275,7 @@ class Leader:
     def housekeeping(self, now_ms: int) -> List[object]:
         """Return the events that keep the state small, and have it compared."""
         return self._housekeeping.due(now_ms, may_log_mileage=self.has_group_id,
+                                      may_store_codes=self.may_store_codes,
                                       has_earlier_rules=bool(self.requests.earlier_members))
 
     def log_time_ms(self, now_s: float) -> int:
@@ -310,7 +311,8 @@ class Leader:
     def receive_ack(self, now_s: float, ack: Ack) -> None:
         """Take in a robot's answer to a command."""
         self._lost_work.receive(ack)
-        if self.commanding.hear_ack(now_s, ack) and ack.reason == NO_PAYLOAD:
+        result = self.commanding.hear_ack(now_s, ack)
+        if result is not None and result.reason.code is AckCode.NO_PAYLOAD:
             self.dispatch.fleet.rules.lacks_payload(now_s, ack.robot)
 
     def submit(self, now_s: float, order: Order) -> str:

@@ -16,6 +16,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.operator_commands import GroupAmendment, GroupCancellation
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.util.spelling import did_you_mean
 
 AT_ONCE = 100
@@ -113,7 +114,7 @@ def sum_up(answers: List[Answer]) -> List[Answer]:
         sweep.open -= 1
         sweep.done += done
         # What came after a cancelled order ended with it, as was asked for.
-        said = OrderReason.read(reason)
+        said = as_reason(reason)
         if reason and not (done and (said.code is OrderReason.NOW_CANCELLED
                                      or said.args.get('state') == State.CANCELLED.name)):
             sweep.said.append(reason)

@@ -38,6 +38,7 @@ from robot_swarm_orch.coordinator.replication.snapshots import Snapshots
 from robot_swarm_orch.coordinator.state.events import Batch
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.renaming import renaming
+from robot_swarm_orch.coordinator.state.stored_reasons import for_earlier_releases
 from robot_swarm_orch.coordinator.words import silent, waits
 from robot_swarm_orch.domain.recovery import RecoveryPlan
 from robot_swarm_orch.errors import NotLeader
@@ -118,7 +119,7 @@ class Replica:
         self._joins = config.join
         self.speakers = frozenset()
         self.outdated = self.earlier = frozenset()  # see `note_releases`
-        self._knows_ledger = None
+        self._knows_ledger = self._knows_codes = None
         self._begin()
         self._alarm, self._alarm_s = None, -inf
         self._tick_at_s = None
@@ -437,16 +438,25 @@ class Replica:
         self._leader.is_upgraded = self.outdated.isdisjoint(members.all)
         self._leader.requests.earlier_members = tuple(
             sorted(self.earlier.intersection(members.all)))
-        # A member that was not heard may run an earlier release, unless the fleet is new.
-        known, is_new = self._knows_ledger, not self.state.keeper.site_hash
-        self._leader.requests.may_open_ledger = (
+        self._leader.requests.may_open_ledger = may_open_ledger = (
             self._leader.is_upgraded and self.earlier.isdisjoint(members.all)
-            and (known is None or all(known.get(member, is_new) for member in members.all)))
+            and self._all_members(self._knows_ledger))
+        self._leader.may_store_codes = may_open_ledger and self._all_members(self._knows_codes)
 
-    def note_releases(self, outdated: frozenset, earlier: frozenset, knows_ledger=None) -> None:
+    def _all_members(self, known) -> bool:
+        """Return whether all members know a feature; known: by member, None if all do."""
+        # A member that was not heard may run an earlier release, unless the fleet is new.
+        is_new = not self.state.keeper.site_hash
+        return known is None or all(known.get(member, is_new) for member in self.raft.members.all)
+
+    def note_releases(self, outdated: frozenset, earlier: frozenset, knows_ledger=None,
+                      knows_codes=None) -> None:
         """Take in which coordinators run earlier releases; see `Presence`."""
-        if (outdated, earlier, knows_ledger) != (self.outdated, self.earlier, self._knows_ledger):
-            self.outdated, self.earlier, self._knows_ledger = outdated, earlier, knows_ledger
+        if knows_codes is None and knows_ledger is not None:  # in doubt, they lack the later mark
+            knows_codes = dict.fromkeys(knows_ledger, False)
+        releases = outdated, earlier, knows_ledger, knows_codes
+        if releases != (self.outdated, self.earlier, self._knows_ledger, self._knows_codes):
+            self.outdated, self.earlier, self._knows_ledger, self._knows_codes = releases
             if self._leader is not None:
                 self._tell_members()
 
@@ -468,6 +478,8 @@ class Replica:
             return True
 
     def _propose(self, leader, now_s, events):
+        if not self.state.has_reason_codes:
+            events = tuple(map(for_earlier_releases, events))
         index = self.raft.propose(pack(Batch(leader.log_time_ms(now_s), events,
                                              int(1000.0 * self._parts.ros_time()))))
         self._proposed[index] = self._parts.perf()

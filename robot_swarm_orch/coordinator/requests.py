@@ -23,7 +23,7 @@ from robot_swarm_orch.coordinator.recovery.planner import plan_recovery
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
-from robot_swarm_orch.coordinator.state.alarms import widened
+from robot_swarm_orch.coordinator.state.alarms import note_on_proposed, widened
 from robot_swarm_orch.coordinator.state.earlier_rules import affected_orders
 from robot_swarm_orch.coordinator.state.events import (
     AlarmRaised, CommandSent, DependenciesRepaired, DestinationChanged, EARLIER_RULES,
@@ -328,7 +328,7 @@ class Requests:
             (request_id, position not in refused,
              self._parts.containment.call('an explanation', why_not, rejection_text, event,
                                           why_not, self._parts.site)
-             or effects.notes.get(position, ''))
+             or effects.notes.get(position) or note_on_proposed(event))
             for position, event, request_id in self._open.pop(self._state.index, ())
             for why_not in [refused.get(position, '')]])
 

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.right_of_way.handovers import Handovers
 from robot_swarm_orch.coordinator.state import commands, events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.domain.ack_reasons import AckReason
 from robot_swarm_orch.domain.load_reports import with_expected_load
 from robot_swarm_orch.domain.order_reasons import Bar
 from robot_swarm_orch.domain.reasons import Code
@@ -61,21 +62,21 @@ class RobotCommands:
         if command is not None and report.command_seq >= command.seq:
             self._dispatcher.accepted(now_s, report.robot, command.seq)
 
-    def hear_ack(self, now_s: float, ack: Ack) -> bool:
-        """Take in an answer to a command; return whether it is the last word on an open one."""
+    def hear_ack(self, now_s: float, ack: Ack) -> Optional[events.CommandAcked]:
+        """Take in an answer to a command; return its event, if it ends an open one."""
         number = self._state.keeper.numbers.get(ack.robot)
         record = self._state.robots.get(ack.robot)
         if (number is None or record is None or record.open is None
                 or ack.boot_id != self._state.keeper.boots[number]
                 or (record.open.seq, record.open.command_id) != (ack.seq, ack.command_id)):
-            return False
-        if is_last_word(ack):
-            self.acks[ack.robot] = events.CommandAcked(
-                ack.robot, ack.seq, int(ack.outcome), ack.reason)
-            return True
+            return None
+        event = events.CommandAcked(ack.robot, ack.seq, int(ack.outcome), AckReason(ack.reason))
+        if is_last_word(event):
+            self.acks[ack.robot] = event
+            return event
         if ack.outcome == Outcome.ACCEPTED:
             self._dispatcher.accepted(now_s, ack.robot, ack.seq)
-        return False
+        return None
 
     def awaits_work(self, now_s: float, order: OrderRecord, held: Nodes) -> bool:
         """

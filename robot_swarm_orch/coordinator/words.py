@@ -6,7 +6,8 @@ from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain import own_places
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED
 from robot_swarm_orch.domain.confirmations import WAIT_KIND
-from robot_swarm_orch.domain.order_reasons import OrderReason, STRANDED
+from robot_swarm_orch.domain.order_reasons import STRANDED
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import OrderKind, Reason
 
 _FRESH_S = 1.0
@@ -76,7 +77,7 @@ def _own_place(site, order):
 def stranded_at(state, robot: str) -> str:
     """Return where the load of a robot's last order was stranded, '' if not or long ago."""
     last = next((order for order in reversed(state.ended.newest()) if order.robot == robot), None)
-    reason = OrderReason.read(last.reason if last else '')
+    reason = as_reason(last.reason if last else '')
     return reason.args['place'] if reason.code in STRANDED else ''
 
 

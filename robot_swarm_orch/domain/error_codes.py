@@ -14,6 +14,7 @@ import re
 from typing import NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import Reason
 
 __all__ = ['ALSO', 'code_of', 'coded', 'cut', 'Fault', 'faults_of', 'Refusal', 'words_of']
 
@@ -47,7 +48,8 @@ _OF_ROW = {getattr(OrderReason, code.name): code for code in Refusal}
 
 def coded(code: Refusal, words: str, where: str = '') -> str:
     """Return a reason with its error code appended; `where` names the invalid field, if any."""
-    return f'{words} [{code.value}{" " if where else ""}{where}]'
+    return Reason(f'{words} [{code.value}{" " if where else ""}{where}]',
+                  getattr(OrderReason, code.name), {'why': words, 'field': where})
 
 
 def code_of(reason: str) -> Optional[Refusal]:

@@ -3,17 +3,19 @@
 """
 The table of reasons for orders, and for rejected orders and operator commands.
 
-Replicas write some of these sentences into the fleet state and compare its digest. Those are part
-of the stored format and never change. If you reword any other, keep the old one in `earlier`.
+The log and the fleet state store the name of a row and its arguments, so never rename either. No
+decision depends on a sentence. Clients get the sentence in messages, and read it by this table.
 
 `OrderReason.read` takes the first row that matches, so a sentence that can contain another one
 comes first. In a remedy, `{swarm:why r1}` is a command line for the fleet in question.
 """
 
+from functools import lru_cache
 from typing import Any, Dict
 
 from robot_swarm_orch.domain.reasons import (
-    AS_CAUSE, Code, ERROR, INFO, Need, NOBODY, PERSON, ReasonTable, Severity, WARNING, Who)
+    AS_CAUSE, Code, ERROR, INFO, Need, NOBODY, PERSON, Reason, ReasonTable, Severity, WARNING, Who)
+from robot_swarm_orch.domain.released_sentences import ReleasedClause, ReleasedReason
 
 _NONE = ReasonTable.NONE
 
@@ -21,12 +23,10 @@ UNKNOWN_PLACE = 'an unknown place'
 """Where the log strands a load that is damaged or missing, so that every release can apply it."""
 
 
-def _bar(who: Who, severity: Severity, one: str, many: str, operator: str = '',
-         *earlier: str) -> Code:
+def _bar(who: Who, severity: Severity, one: str, many: str, operator: str = '') -> Code:
     """Return the row of a bar. `who` is a robot, or a number of them; `operator` follows `is`."""
     return Need(who, severity, '{who:s} ' + many, operator and '{who:s} are ' + operator,
-                one='{who:s} ' + one, operator_one=operator and '{who:s} is ' + operator,
-                earlier=['{who:s} ' + words for words in earlier])
+                one='{who:s} ' + one, operator_one=operator and '{who:s} is ' + operator)
 
 
 class Bar(ReasonTable):
@@ -37,8 +37,7 @@ class Bar(ReasonTable):
                         'not part of the fleet')
     NEVER_CONNECTED = _bar(PERSON, WARNING, 'has never connected', 'have never connected')
     LOST = _bar(PERSON, ERROR, 'is lost', 'are lost')
-    BUSY = _bar(NOBODY, INFO, 'is busy with an order', 'are busy with orders', '',
-                'carries out an order', 'carry out orders')
+    BUSY = _bar(NOBODY, INFO, 'is busy with an order', 'are busy with orders')
     AT_DEVICE = _bar(NOBODY, WARNING, 'is waiting for its payload device',
                      'are waiting for their payload devices')
     STRAY_LOAD = _bar(PERSON, ERROR, 'carries a load without an order',
@@ -99,10 +98,10 @@ _EMPTY_IT = ('empty the place, or mark it as empty with {swarm:vacate PLACE}',
              'empty the place, or mark it as empty')
 
 
-def _rejection(code: str, remedy: str, *earlier: str) -> Code:
-    """Return the row of an error code (`error_codes.py`). Release 0.1 had a prefix instead."""
+def _rejection(code: str, remedy: str) -> Code:
+    """Return the row of an error code (`error_codes.py`), whose field is optional."""
     return Need(NOBODY, ERROR, f'{{why}} [{code} {{field:s}}]', '{why}', remedy, why=(),
-                earlier=[f'{{why}} [{code}]', *(f'{start}: {{why}}' for start in earlier)])
+                earlier=[f'{{why}} [{code}]'])
 
 
 class OrderReason(Bar):
@@ -115,13 +114,12 @@ class OrderReason(Bar):
         'confirm it', prompt=(_NONE, Clause.PROMPT))
 
     # Rejections with an error code
-    MALFORMED = _rejection('malformed', 'fix it and submit it again', 'malformed')
+    MALFORMED = _rejection('malformed', 'fix it and submit it again')
     INVALID = _rejection('invalid', 'fix it and submit it again')
-    ID_REUSED = _rejection('id-reused', 'give a new order a new id', 'id reused')
+    ID_REUSED = _rejection('id-reused', 'give a new order a new id')
     TOO_OLD = _rejection('too-old', 'check whether it was done; if not, give it a new id')
-    QUEUE_FULL = _rejection('queue-full', 'try again later', 'queue full')
-    UNDECIDED = _rejection('undecided', 'check the result, then try again', 'not decided here',
-                           'the leader changed meanwhile')
+    QUEUE_FULL = _rejection('queue-full', 'try again later')
+    UNDECIDED = _rejection('undecided', 'check the result, then try again')
     SEVERAL = Need(NOBODY, ERROR, '{first}; also {rest}', first=(INVALID,), rest=())
 
     # Answers to a change of destination
@@ -214,6 +212,7 @@ class OrderReason(Bar):
                          '{why}; {other:s}, {other_s:.0f} s away, got order {order:s}',
                          why=(RANKED,))
     NAMED_ROBOT = Need(NOBODY, INFO, 'the order names this robot')
+    HAS_STRAY_LOAD = Need(NOBODY, INFO, 'it carries a load without an order')
     AHEAD_OF = Need(NOBODY, INFO, 'ahead of the less urgent order {order:s}')
     TAKEN_FROM = Need(NOBODY, INFO, 'taken from the less urgent order {order:s}')
 
@@ -284,10 +283,9 @@ class OrderReason(Bar):
     DRIVE_FAILED = Need(PERSON, ERROR, '{robot:s} failed {misses:d} times to reach {place}')
     CONVEYOR_DOWN = Need(PERSON, ERROR, 'conveyor {device}: {trouble}')
     DISPENSER_DOWN = Need(PERSON, ERROR, 'dispenser {device}: {trouble}')
-    PLACE_BLOCKED = Need(PERSON, WARNING, '{place} was blocked by an operator', '', *_OPEN_IT,
-                         earlier=['{place} is blocked by people'])
+    PLACE_BLOCKED = Need(PERSON, WARNING, '{place} was blocked by an operator', '', *_OPEN_IT)
     PLACE_CUT_OFF = Need(PERSON, WARNING, '{place} is unreachable because the route is blocked',
-                         '', *_OPEN_IT, earlier=['{place} is out of reach behind what is blocked'])
+                         '', *_OPEN_IT)
     PLACE_OBSTRUCTED = Need(PERSON, ERROR, '{place} is blocked by {robot:s}', '', *_RECOVER_IT)
     ROBOT_IN_THE_WAY = Need(PERSON, ERROR, '{place} is cut off by {robot:s}, which cannot move',
                             '', *_RECOVER_IT)
@@ -346,7 +344,7 @@ class OrderReason(Bar):
     LOAD_NEEDS_MORE = Need(PERSON, ERROR,
                            '{place} holds a {kind}: give the order its load_mass_kg and tools')
     LOAD_UNSUITABLE = Need(PERSON, ERROR, '{place} holds a {kind}, which {drop} does not accept')
-    NEAREST_FREE = Need(NOBODY, INFO, 'the best free place', earlier=['the nearest free place'])
+    NEAREST_FREE = Need(NOBODY, INFO, 'the best free place')
     NO_CHARGER = Need(NOBODY, INFO, 'no charger is free')
     CHARGERS_REMOVED = Need(PERSON, ERROR, 'the last charger was removed from the site')
     CHARGER_IN_USE = Need(NOBODY, INFO, '{place} is in use')
@@ -403,6 +401,42 @@ WILL_PASS = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.O
              OrderReason.LOAD_AWAITED, OrderReason.FULL_UNTIL, OrderReason.LANE_OBSTRUCTED,
              *NEEDS_RECOVERY, *BY_ALARM, *BY_DEEP_LANE)
 """The codes of a held order that waits without a time limit."""
+
+
+STORED_CODES = {code.name: code for code in (
+    *OrderReason.codes(), *Clause.codes(), ReasonTable.NONE, ReasonTable.OTHER)}
+"""The rows that the log may name."""
+
+_RELEASED = {row.name: row for row in (*ReleasedReason.codes(), *ReleasedClause.codes())}
+for _row in _RELEASED.values():  # coordinators of earlier releases send these
+    STORED_CODES[_row.name].also_read(_row.templates)
+
+
+class ReleasedSentence(Reason):
+    """A reason whose text is what an earlier release has stored, or would have."""
+
+    __slots__ = ()
+
+
+@lru_cache(maxsize=4096)
+def read_released(text: str) -> Reason:
+    """Return the reason behind a sentence that releases up to 0.3.0 have stored."""
+    return _with_current_codes(ReleasedReason.read(text))
+
+
+def _with_current_codes(reason: Reason) -> Reason:
+    return ReleasedSentence(reason, STORED_CODES[reason.code.name],
+                            reason.with_parts(_with_current_codes))
+
+
+def released_sentence(reason: str) -> str:
+    """Return a reason in the words of release 0.3.0; a code that it lacked has today's words."""
+    if not isinstance(reason, Reason) or isinstance(reason, ReleasedSentence):
+        return str(reason)
+    if STORED_CODES.get(reason.code.name) is not reason.code:
+        return str(reason)
+    row = _RELEASED.get(reason.code.name, reason.code)
+    return row.sentence(reason.with_parts(released_sentence))
 
 
 def for_operator(text: str) -> str:

@@ -6,8 +6,9 @@ Typed reasons: a code with arguments, and the tables that turn them into sentenc
 A table is a subclass of `ReasonTable` whose attributes are `Code` rows. Calling a row makes a
 `Reason`. Programs branch on `reason.code` and read `reason.args`, never the sentence.
 
-A `Reason` is also the engineer's sentence, as a `str`, because logs, stores and messages hold
-that. `ReasonTable.read` is the only place where such a text becomes a reason again.
+A `Reason` is also the engineer's sentence, as a `str`, because messages carry that. Their
+receivers get the reason back from `ReasonTable.read`. The coordinator never needs to: it stores
+codes (`coordinator/state/stored_reasons.py`), and `as_reason` does not look at the text.
 """
 
 from enum import Enum
@@ -15,7 +16,7 @@ from functools import lru_cache
 from math import isfinite
 import re
 from string import Formatter
-from typing import Any, Dict, Iterator, Optional, Sequence, Tuple
+from typing import Any, Callable, Dict, Iterator, Optional, Sequence, Tuple
 
 _FLOAT = (r'-?(?:\d+(?:\.\d+)?(?:e[+-]\d+)?|inf|nan)', float)
 _TYPES = {'d': (r'-?\d{1,20}', int), 'f': _FLOAT, 'g': _FLOAT, 's': (r'\S+', str)}
@@ -83,8 +84,15 @@ class Code:
         for name in self.nested:  # one that is left out or empty is NONE
             value = args.get(name) or ReasonTable.NONE()
             args[name] = _Several(value) if name in self._lists else value
-        return Reason((self.one if args.get('count') == 1 else self.text).format_map(args),
-                      self, args)
+        return Reason(self.sentence(args), self, args)
+
+    def sentence(self, args: Dict[str, Any]) -> str:
+        """Return the engineer's sentence for some arguments."""
+        return (self.one if args.get('count') == 1 else self.text).format_map(args)
+
+    def also_read(self, templates: Sequence[str]) -> None:
+        """Add sentences that `ReasonTable.read` takes for this row."""
+        self.templates = tuple(dict.fromkeys((*self.templates, *templates)))
 
     def pattern(self, name: str) -> str:
         """Return the regular expression of an argument; of a list, that of one item."""
@@ -130,8 +138,16 @@ class Reason(str):
         return reason
 
     def __reduce__(self) -> tuple:
-        """Copy and pickle the sentence only, as every other encoding does."""
+        """Copy and pickle the sentence only, as messages do."""
         return str, (str(self),)
+
+    def with_parts(self, convert: Callable[['Reason'], Any]) -> Dict[str, Any]:
+        """Return the arguments, with `convert` applied to each nested reason."""
+        def converted(value: Any) -> Any:
+            if isinstance(value, _Several):
+                return _Several(map(converted, value))
+            return convert(value) if isinstance(value, Reason) else value
+        return {name: converted(value) for name, value in self.args.items()}
 
     def parts(self) -> Iterator['Reason']:
         """Yield this reason, and then all that are nested in it."""
@@ -210,11 +226,21 @@ class ReasonTable:
     @classmethod
     def read(cls: Any, text: str) -> Reason:
         """Return the reason behind a stored or received text: that of the first matching row."""
-        if isinstance(text, Reason) and not any(  # a part that came from the log is only text
+        if isinstance(text, Reason) and not any(  # a part that came in a message is only text
                 type(part.args[name]) is str
                 for part in text.parts() for name in part.code.nested):
             return text
         return _read(cls, str(text))
+
+
+def as_reason(value: Optional[str]) -> Reason:
+    """Return a value as a reason, without reading it: plain text has the code OTHER."""
+    if isinstance(value, Reason):
+        return value
+    return Reason(value, ReasonTable.OTHER, {'text': value}) if value else _NO_REASON
+
+
+_NO_REASON = ReasonTable.NONE()
 
 
 @lru_cache(maxsize=4096)

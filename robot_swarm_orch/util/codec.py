@@ -74,6 +74,12 @@ def register_form(tag: int, cls: type, values: Callable[[Any], tuple], make: Cal
     _by_class[cls] = (tag, values)
 
 
+def convert_values(cls: type, convert: Callable[[Any, tuple], tuple]) -> None:
+    """Store a registered class as `convert(instance, values)` in place of its values."""
+    tag, values = _by_class[cls]
+    _by_class[cls] = (tag, lambda instance: convert(instance, values(instance)))
+
+
 def _filled(cls, implied):
     """Return a constructor that takes the fields which it is not given from `implied`."""
     def make(*values):

@@ -7,7 +7,8 @@ from random import Random
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.dispatcher import Dispatcher, is_last_word
-from robot_swarm_orch.types import Ack, Outcome
+from robot_swarm_orch.coordinator.state.events import CommandAcked
+from robot_swarm_orch.types import Outcome
 
 CONFIG = CoordinatorConfig(resend_first_s=0.3, resend_max_s=3.0)
 
@@ -73,4 +74,4 @@ def test_an_answered_command_goes_out_no_more():
     (Outcome.REJECTED, 'expired', False), (Outcome.REJECTED, 'stale_term', False),
     (Outcome.REJECTED, 'wrong_boot', False)))
 def test_a_last_word_is_told_from_a_request_to_come_again(outcome, reason, last):
-    assert is_last_word(Ack('r', 1, 'id', '', 1, 1, 1, outcome, reason)) is last
+    assert is_last_word(CommandAcked('r', 1, outcome, reason)) is last

@@ -2,13 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The upgrade from d0985428, which had no load ledger, against that release's code from Git."""
 
-from dataclasses import fields, is_dataclass
-from enum import Enum
-from importlib import import_module
 from random import Random
 
 from coordinator_rig import Group, move, ring_site
 from earlier_code import release_of
+from mixed_releases import OldReplica
 import pytest
 from reason_checks import has_reason
 from robot_swarm_orch.coordinator.replication import presence
@@ -32,32 +30,6 @@ def old(tmp_path_factory):
         messages='raft.messages', types='types', orders='domain.orders',
         commands='domain.operator_commands', work='domain.action_parameters',
         planning='routing.planning', robot_states='domain.robot_states')
-
-
-def converted(value, module_of):
-    """Return a message as the classes of another release hold it."""
-    cls = type(value)
-    if cls in (tuple, list):
-        return cls(converted(item, module_of) for item in value)
-    if not (isinstance(value, Enum) or is_dataclass(value)):
-        return value
-    other = getattr(module_of(cls.__module__), cls.__name__)
-    return other(value.value) if isinstance(value, Enum) else other(**{
-        one.name: converted(getattr(value, one.name), module_of)
-        for one in fields(other) if hasattr(value, one.name)})
-
-
-class OldReplica:
-    """A replica of the earlier release that takes and gives the messages of this one."""
-
-    def __init__(self, replica, old):
-        self._replica = replica
-        self._modules = {module.__name__: module for module in vars(old).values()}
-
-    def __getattr__(self, name):
-        found = getattr(self._replica, name)
-        return found if not callable(found) else lambda *values: converted(
-            found(*converted(values, self._modules.__getitem__)), import_module)
 
 
 class MixedGroup(Group):
@@ -109,7 +81,8 @@ class MixedGroup(Group):
                 other.hear(self.now_s, 'demo', sender, word)
         for voter in self.upgraded:
             own = self.presences[voter]
-            self.replicas[voter].note_releases(own.outdated, own.earlier, own.knows_ledger)
+            self.replicas[voter].note_releases(own.outdated, own.earlier, own.knows_ledger,
+                                               own.knows_codes)
         super().step()
 
     def command(self, command):

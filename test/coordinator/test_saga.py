@@ -10,6 +10,7 @@ import pytest
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.saga import Event, next_state, RefusedEvent, State
 from robot_swarm_orch.coordinator.state.saga_diagram import diagram, with_diagram
+from robot_swarm_orch.domain.ack_reasons import AckReason
 from robot_swarm_orch.types import CommandKind, OrderKind, Outcome
 
 WALK = (
@@ -101,7 +102,7 @@ def test_nothing_happens_to_an_ended_order(state):
     (CommandKind.PICK, Outcome.REJECTED, 'seen', Event.DOUBTED),
     (CommandKind.DROP, Outcome.IN_DOUBT, '', Event.DOUBTED)))
 def test_a_robots_last_word_means(kind, outcome, reason, event):
-    assert saga.answer_event(kind, outcome, reason) == event
+    assert saga.answer_event(kind, outcome, AckReason(reason).code) == event
 
 
 def test_the_page_about_orders_shows_the_table():

@@ -3,30 +3,16 @@
 """
 The table of reasons for orders and rejections. This is the one test that pins their sentences.
 
-Replicas write some of them into the fleet state and compare digests. If one of those changed, a
-coordinator would stop next to one of an earlier release, and could not replay an existing log.
-Clients of earlier releases read others.
+The log stores the names of rows and of their arguments. Messages carry the sentences, and clients
+of earlier releases know a reason by its sentence.
 """
 
 from pathlib import Path
 
 import pytest
+from reason_checks import sample
 from robot_swarm_orch.domain import orders
 from robot_swarm_orch.domain.order_reasons import Bar, Clause, OrderReason
-
-SAMPLES = {'d': 3, 'f': 7.0, 'g': 2.5, 's': 'x1'}
-
-
-def sample(code, **given):
-    """Return a reason with this code, and the last of the codes that each argument may have."""
-    args = {}
-    for name, spec in code.formats.items():
-        if name not in code.nested:
-            args[name] = SAMPLES.get(spec[-1:], f'a {name}')
-        else:
-            inner = sample((code.nested[name] or [OrderReason.NO_CHARGER])[-1])
-            args[name] = [inner, inner] if spec else inner
-    return code(**{**args, **given})
 
 
 def test_the_sentences_stay_as_they_are():

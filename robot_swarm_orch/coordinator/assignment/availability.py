@@ -28,7 +28,8 @@ from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, Typ
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import CARRYING
 from robot_swarm_orch.domain.order_reasons import (
-    BY_ALARM, BY_DEEP_LANE, NEEDS_RECOVERY, OrderReason)
+    BY_ALARM, BY_DEEP_LANE, NEEDS_RECOVERY, OrderReason, released_sentence)
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.routing.open_lanes import OpenLanes
 from robot_swarm_orch.routing.schedule.estimates import Delay
 from robot_swarm_orch.site.escape_routes import alarm_nodes
@@ -63,7 +64,7 @@ def why_none(reasons: Iterable[str]) -> str:
 @lru_cache(maxsize=1024)
 def _summary(*reasons: str) -> str:
     """Return the first reason, and a further robot to recover or kind of closure."""
-    read = [OrderReason.read(reason) for reason in reasons]
+    read = [as_reason(reason) for reason in reasons]
     first = next((one for one in read if not one.part(
         OrderReason.PLACE_FORBIDDEN, OrderReason.PLACE_OUT_OF_REACH)), read[0])
     passing = next(filter(None, (one.part(*_PASSING) for one in read)), None)
@@ -76,7 +77,8 @@ def _summary(*reasons: str) -> str:
     if other is None and first.part(*NEEDS_RECOVERY, *closures):
         other = next(filter(None, (one.part(code) for code in closures if not first.part(code)
                                    for one in read)), None)
-    if other is None or len(first) + len(other) > _SUMMARY_MAX:
+    # Measured in words that never change, so that rewording a reason changes no decision.
+    if other is None or len(released_sentence(first) + released_sentence(other)) > _SUMMARY_MAX:
         return first
     return OrderReason.BESIDES(why=first, other=other)
 
@@ -399,7 +401,7 @@ class Availability(RobotFacts):
     def failed_robot_of(self, reason: str) -> str:
         """Return the robot of the order that a reason names, if that is out of service."""
         orders = (self.state.live.get(part.args.get('order'))
-                  for part in OrderReason.read(reason).parts()) if self.out_of_service else ()
+                  for part in as_reason(reason).parts()) if self.out_of_service else ()
         return next((order.robot for order in orders
                      if order is not None and order.robot in self.out_of_service), '')
 

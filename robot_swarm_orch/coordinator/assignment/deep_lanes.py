@@ -21,6 +21,7 @@ from robot_swarm_orch.coordinator.state.lane_stock import dropping_at, occupied,
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import BY_DEEP_LANE, OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.site.model import DeepLane
 from robot_swarm_orch.util.wording import first_few
 
@@ -216,7 +217,7 @@ class DeepLanes:
         circle = self._graph.circle(order)
         last = max((one.order_id for one in circle if one.robot), default=None)
         return order.order_id == last and any(
-            OrderReason.read(one.reason).part(*BY_DEEP_LANE) for one in circle)
+            as_reason(one.reason).part(*BY_DEEP_LANE) for one in circle)
 
     def _running_behind(self, order: OrderRecord, lane: DeepLane, place: str) -> Iterator[str]:
         """Yield the running orders that need a place behind one, if only to put a load back."""

@@ -26,6 +26,7 @@ from robot_swarm_orch.coordinator.state.load_rules import why_absent, why_not_fo
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason, WILL_PASS
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import OrderKind
 from robot_swarm_orch.util.graphs import breadth_first, path_to
@@ -88,7 +89,7 @@ class OrderGraph:
     def _while_held(self, order: OrderRecord) -> List[Need]:
         """Return the needs that dispatch found when it chose places, and put into the reason."""
         live = self._state.live
-        for part in OrderReason.read(order.reason).parts() if order.held_ms else ():
+        for part in as_reason(order.reason).parts() if order.held_ms else ():
             if part.args.get('order') in live:
                 return [Need([live[part.args['order']]])]
             if part.code in (OrderReason.GROUP_FULL, OrderReason.GROUP_EMPTY):
@@ -217,7 +218,7 @@ class OrderGraph:
     def _to_run(self, order: OrderRecord) -> List[Need]:
         if order.is_paused or order.held_ms and not any(
                 part.code in WILL_PASS or 'order' in part.args
-                for part in OrderReason.read(order.reason).parts()):
+                for part in as_reason(order.reason).parts()):
             return _NEVER
         # A load in the way that no order removes counts once the order is held for it.
         return [need for need in self.needs(order) if need.orders or not need.place]

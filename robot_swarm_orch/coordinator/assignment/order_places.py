@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import LOAD_IN_THE_WAY, OrderReason, WILL_PASS
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.types import OrderKind
 from robot_swarm_orch.util.wording import first_few
@@ -64,7 +65,7 @@ class OrderPlaces:
 
     def _with_circle(self, order: OrderRecord, why_not: str) -> str:
         """Return why a load is in the way, with the orders that wait for each other."""
-        is_in_the_way = OrderReason.read(why_not).part(*LOAD_IN_THE_WAY)
+        is_in_the_way = as_reason(why_not).part(*LOAD_IN_THE_WAY)
         circle = self._view.graph.circle(order) if is_in_the_way else []
         return OrderReason.CIRCULAR_WAIT(why=why_not, orders=first_few(
             sorted(one.order_id for one in circle), _ORDERS_NAMED)) if circle else why_not
@@ -129,11 +130,11 @@ class OrderPlaces:
             return [held]
         passing = WILL_PASS if order.robot else (*WILL_PASS, OrderReason.PLACE_KEPT)
         if not reason.part(*passing) and order.leg_kind != OrderKind.CHARGE:
-            if OrderReason.read(order.reason).part(*passing):  # the time-out begins now
+            if as_reason(order.reason).part(*passing):  # the time-out begins now
                 return [events.OrderHeld(order.order_id, ''), held]
             if view.now_ms - order.held_ms >= int(1000.0 * view.config.drop_wait_s):
                 return [events.OrderGivenUp(order.order_id, why_not)]
-        return [] if order.reason == reason else [held]
+        return [] if view.state.has_reason(order, reason) else [held]
 
     def _why_not_with(self, order: OrderRecord, robot: Optional[str], drop: Optional[str],
                       claims: Claims) -> Optional[str]:

@@ -11,8 +11,8 @@ from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
-from robot_swarm_orch.domain.reasons import Code
+from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY
+from robot_swarm_orch.domain.reasons import as_reason, Code
 from robot_swarm_orch.routing.progress_guarantee import is_crowded, is_dense
 from robot_swarm_orch.types import Report
 
@@ -26,7 +26,7 @@ def _known_failures(state: FleetState) -> Set[str]:
     """Return the robots that the log shows to be out of service, for a new leader."""
     lost = {name for name, record in state.robots.items() if record.lost}
     reasons = {order.reason for order in state.live.values() if order.held_ms}
-    return {part.args['robot'] for reason in reasons for part in OrderReason.read(reason).parts()
+    return {part.args['robot'] for reason in reasons for part in as_reason(reason).parts()
             if part.code in NEEDS_RECOVERY}.union(lost if len(lost) < len(state.robots) else ())
 
 

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.wording import who_of
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.keeper import ABSENT
+from robot_swarm_orch.domain.ack_reasons import AckCode
 from robot_swarm_orch.domain.audit import (
     AuditQuery, AuditRecord, NoteResult, NoteTopic, record_subject, ROUTINE, stop_subject,
     StopNote, subject_in)
@@ -190,7 +191,8 @@ def _record(entry: Applied, position: int, event: Any) -> Optional[AuditRecord]:
     """Return the record of an event, None if the trail does not list it."""
     category = _CATEGORIES.get(type(event))
     if category is None or isinstance(event, events.CommandAcked) and (
-            event.outcome in (Outcome.DONE, Outcome.REJECTED) or event.reason == 'cancelled'):
+            event.outcome in (Outcome.DONE, Outcome.REJECTED)
+            or event.reason.code is AckCode.CANCELLED):
         return None
     if isinstance(event, events.BootRegistered) and event.boot_id == ABSENT:
         return None  # nothing has started

@@ -14,7 +14,7 @@ from typing import Dict, NamedTuple
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.keeper import ABSENT
-from robot_swarm_orch.domain.load_reports import Finding, LoadReport
+from robot_swarm_orch.domain.load_reports import Finding
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
 from robot_swarm_orch.domain.restore_points import is_restore_point
@@ -223,7 +223,7 @@ def _restored(event) -> str:
 def _acked(event) -> str:
     outcome = _OUTCOMES.get(event.outcome) or f'reports {_name(Outcome, event.outcome)}'
     reason = event.reason
-    if report := LoadReport.from_reason(reason):
+    if report := reason.load_report:
         reason = _FINDINGS[report.finding] + (f' ({report.load_id})' if report.load_id else '')
     return f'{event.robot} {outcome}{_because(reason)}'
 
@@ -279,6 +279,7 @@ _WORDS = {
         f'{e.robot} {describe(e.kind, e.outcome)} of order {e.order_id} before the restore'),
     events.LostWorkChecked: lambda e: f'the work of {e.robot} before the restore is checked',
     events.LedgerOpened: lambda e: 'the load ledger is opened',
+    events.ReasonCodesEnabled: lambda e: 'reasons are stored as codes from here on',
     events.DifferenceResolved: lambda e: f'{e.difference} of the stock is resolved' + (
         f': its load is at {e.place}' if e.place else ''),
     events.OrderRedirected: lambda e: (

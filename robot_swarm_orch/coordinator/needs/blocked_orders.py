@@ -16,7 +16,7 @@ from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.needs import BY_OPERATOR, cause_key, place_in
 from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
-from robot_swarm_orch.domain.reasons import Code, PERSON, Reason
+from robot_swarm_orch.domain.reasons import as_reason, Code, PERSON, Reason
 from robot_swarm_orch.types import OrderKind
 
 PATIENCE_MS = 10_000
@@ -94,7 +94,7 @@ class BlockedOrders:
 
     def _look_at(self, order: OrderRecord, text: str) -> None:
         """Note what the reason of an order says: that it needs a person, or awaits an order."""
-        name, reason = order.order_id, OrderReason.read(text)
+        name, reason = order.order_id, as_reason(text)
         cause = reason.needing_person()
         other = self._remover(order, cause) if cause else next(
             (part.args['order'] for part in reason.parts() if 'order' in part.args), '')

@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.state.failures import Failure
 from robot_swarm_orch.domain.charging import NO_CURRENT
 from robot_swarm_orch.domain.needs import LISTED_MAX, Needs, OpenIncident
 from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.domain.recovery import Incident, OFFLINE
 from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
 
@@ -66,7 +67,7 @@ class NeedsSurvey:
             self._found.needs, blocked=self._found.blocked.groups(now_ms),
             failed=self._failed.groups(now_ms),
             devices=tuple((name, str(state)) for name, state in sorted(devices.items())
-                          if state == NO_CURRENT or DeviceTrouble.read(state).code in troubles))
+                          if state == NO_CURRENT or as_reason(state).code in troubles))
 
     def _work(self) -> None:
         leader, work = self._leader, 0

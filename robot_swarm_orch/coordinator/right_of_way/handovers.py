@@ -22,6 +22,7 @@ from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.device_polling import DevicePolling, FAULT_COUNTS_S
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, SHUT
@@ -50,6 +51,8 @@ _PATIENCE, _PATIENCE_S = 4.0, 10.0
 
 _AGAIN_S = 60.0
 """One that did not get ready is tried again after this long [s]."""
+
+_DOWN = {'conveyor': OrderReason.CONVEYOR_DOWN, 'dispenser': OrderReason.DISPENSER_DOWN}
 
 
 @dataclass
@@ -156,7 +159,7 @@ class Handovers:
         """
         words = {name: self._why_out_of_order(now_s, device)
                  for name, device in self._devices.items()}
-        return {self._known[name].place: f'{self._known[name].kind} {name}: {why}'
+        return {self._known[name].place: _DOWN[self._known[name].kind](device=name, trouble=why)
                 for name, why in words.items() if why}
 
     def _why_out_of_order(self, now_s: float, device: _Device) -> str:

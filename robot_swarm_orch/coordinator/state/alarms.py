@@ -18,14 +18,19 @@ from typing import FrozenSet, Iterable, Protocol, Tuple, Union
 from robot_swarm_orch.coordinator.state import events, site_versions
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.domain.alarm_text import with_area
+from robot_swarm_orch.domain.reasons import as_reason, Code, ReasonTable, WARNING
 from robot_swarm_orch.types import CommandKind
 
 MOST = 16
 """Alarms that are kept apart; with more, there is an alarm on the whole site."""
 
-_WIDENED = 'the alarm covers the whole site: '
-
 Lanes = Iterable[Tuple[int, int]]
+
+
+class AlarmCause(ReasonTable):
+    """What the leader adds to the `why` of an alarm. The log stores it as text for people."""
+
+    WIDENED = Code(WARNING, '{given}the alarm covers the whole site: {cause}')
 
 
 def key_of(source: str, area: str) -> Union[str, Tuple[str, str]]:
@@ -136,9 +141,8 @@ def note_on(state: Fleet, event: object) -> str:
     alarms = state.alarms
     if isinstance(event, events.AlarmEnded):
         return f'done; still active: {_active(alarms)}'
-    if isinstance(event, events.AlarmRaised) and alarms.is_site_wide and (
-            event.area or _WIDENED in event.why):
-        return f'done; active: {_active(alarms)}' if event.area else f'done; {event.why}'
+    if isinstance(event, events.AlarmRaised) and alarms.is_site_wide and event.area:
+        return f'done; active: {_active(alarms)}'
     if isinstance(event, events.WayUnblocked) and not alarms.lanes.isdisjoint(event.edges):
         return 'done; lanes into the area of an alarm stay closed until it is ended'
     return ''
@@ -151,7 +155,15 @@ def _active(alarms: Alarms) -> str:
 
 def widened(event: events.AlarmRaised, cause: str) -> events.AlarmRaised:
     """Return an alarm for the whole site in place of one whose area cannot be used."""
-    return replace(event, area='', why='; '.join(filter(None, (event.why, _WIDENED + cause))))
+    why = AlarmCause.WIDENED(given=event.why and f'{event.why}; ', cause=cause)
+    return replace(event, area='', why=why)
+
+
+def note_on_proposed(event: object) -> str:
+    """Return what an operator should know of how the leader has changed an alarm."""
+    if isinstance(event, events.AlarmRaised) and as_reason(event.why).code is AlarmCause.WIDENED:
+        return f'done; {event.why}'
+    return ''
 
 
 def cover(state: Fleet, event: events.AlarmCovered, effects: Effects) -> str:

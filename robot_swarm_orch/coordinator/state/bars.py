@@ -10,6 +10,7 @@ people are told of the very rules by which robots are chosen.
 from collections import Counter
 
 from robot_swarm_orch.domain.order_reasons import Bar, Clause, OrderReason
+from robot_swarm_orch.domain.reasons import as_reason, Reason
 
 _TEXT_MAX = 256  # of the reason in a status
 
@@ -42,5 +43,8 @@ def in_context(who, again, ahead=0, due=0) -> str:
 
 
 def shortened(reason: str) -> str:
-    """Return a reason that fits into a status."""
-    return reason if len(reason) <= _TEXT_MAX else reason[:_TEXT_MAX - 3] + '...'
+    """Return a reason whose sentence fits into a status; it keeps its code."""
+    if len(reason) <= _TEXT_MAX:
+        return reason
+    whole = as_reason(reason)
+    return Reason(reason[:_TEXT_MAX - 3] + '...', whole.code, whole.args)

@@ -16,7 +16,6 @@ from typing import Optional, Tuple
 from robot_swarm_orch.coordinator.state import load_moves, saga
 from robot_swarm_orch.coordinator.state.records import OpenCommand
 from robot_swarm_orch.coordinator.state.saga import Event, State
-from robot_swarm_orch.domain.load_reports import LoadReport
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
 
@@ -159,16 +158,16 @@ def answer(state, event, effects) -> str:
         return 'no such open command'
     outdated = is_outdated(state, event.robot)
     command, record.open = record.open, None
-    means = saga.answer_event(command.kind, event.outcome, event.reason)
+    means = saga.answer_event(command.kind, event.outcome, event.reason.code)
     failed = means != Event.STEP_DONE
     effects.closed.append((event.robot, failed))
     order = None if outdated else state.live.get(command.order_id)
     if order is not None:
         means = _count_failure(order, means)
         found = command.kind in (CommandKind.ACT, CommandKind.REPEATABLE_ACT)
-        reason = event.reason if failed or found else ''
+        reason = event.reason.for_order() if failed or found else ''
         if state.ledger.is_open:
-            if report := LoadReport.from_reason(event.reason):
+            if report := event.reason.load_report:
                 reason = load_moves.apply_report(state, order, means, report, effects) or reason
             if failed:
                 is_drop = order.state == State.DROPPING and means == Event.STEP_FAILED

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import Leg, OrderKind, OrderSpec
+from robot_swarm_orch.domain.reasons import as_reason
 
 _DROP_BEGUN = {State.DROPPING: OrderReason.DROP_BEGUN, State.DONE: OrderReason.DELIVERED,
                State.DROP_IN_DOUBT: OrderReason.DROP_UNSETTLED}
@@ -76,7 +77,7 @@ def _drop_places(order: OrderRecord) -> str:
 def is_met(order: OrderRecord, drop: str) -> bool:
     """Return whether an order has a destination already, as after an earlier equal request."""
     fixed = why_fixed(order)
-    if fixed and OrderReason.read(fixed).code not in _DROP_BEGUN.values():
+    if fixed and as_reason(fixed).code not in _DROP_BEGUN.values():
         return False
     leg = last_transport(order)
     return leg.drop == drop and not leg.alternates or bool(fixed) and drop == _drop_places(order)

@@ -15,6 +15,8 @@ from dataclasses import dataclass
 from typing import Any, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_flat
+from robot_swarm_orch.coordinator.state.stored_reasons import stored_with_reason
+from robot_swarm_orch.domain.ack_reasons import AckReason
 from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.util.codec import stored
@@ -138,7 +140,7 @@ class OrderPlaced(FlatOrder):
     place_groups: Tuple[str, ...] = ()
 
 
-@stored(25)
+@stored_with_reason(25, 'why')
 class TaskAssigned:
     """
     A waiting order was given to an idle robot; `why` tells people why to that one.
@@ -176,7 +178,11 @@ class CommandAcked:
     robot: str
     seq: int
     outcome: int
-    reason: str = ''
+    reason: AckReason = AckReason()
+
+    def __post_init__(self) -> None:
+        """Decode the reason, as it comes from the robot or from the log."""
+        object.__setattr__(self, 'reason', AckReason(self.reason))
 
 
 @stored(28)
@@ -259,7 +265,7 @@ class PickPlaceFreed:
     leg: int
 
 
-@stored(119)
+@stored_with_reason(119, 'unusable')
 class DestinationChanged:
     """
     An OrderAmended that also gives the order's last transport another place or group to drop at.
@@ -295,7 +301,7 @@ class SlotSet:
     operator_id: str = ''
 
 
-@stored(45)
+@stored_with_reason(45)
 class OrderRedirected:
     """An order under way has its drop, set-down or work at another place; '': none chosen."""
 
@@ -304,7 +310,7 @@ class OrderRedirected:
     reason: str = ''
 
 
-@stored(46)
+@stored_with_reason(46)
 class OrderHeld:
     """The drop place of an order can't be used at present; it can again if `reason` is empty."""
 
@@ -312,7 +318,7 @@ class OrderHeld:
     reason: str
 
 
-@stored(47)
+@stored_with_reason(47)
 class OrderGivenUp:
     """An order can't be carried out: it fails, once its load is put back."""
 
@@ -320,7 +326,7 @@ class OrderGivenUp:
     reason: str
 
 
-@stored(48)
+@stored_with_reason(48)
 class LoadHandedOver:
     """A robot is to set its order's load down at `place`, for another robot to fetch."""
 
@@ -523,7 +529,7 @@ class PanelsHeard:
     panels: Tuple[str, ...]
 
 
-@stored(83)
+@stored_with_reason(83)
 class OrderReleased:
     """An order is taken from its robot before anything was touched, and waits again."""
 
@@ -532,7 +538,7 @@ class OrderReleased:
     reason: str = ''
 
 
-@stored(84)
+@stored_with_reason(84)
 class RobotDiverted:
     """
     A robot gives up its drive in order to park at `place`, which is kept for it.
@@ -575,7 +581,7 @@ class WaitTimedOut:
     wait: int
 
 
-@stored(93)
+@stored_with_reason(93)
 class PlaceChosen:
     """
     A place of a place group is reserved for a `step` of an order's leg.
@@ -594,6 +600,11 @@ class PlaceChosen:
 @stored(100)
 class LedgerOpened:
     """All coordinators know the load ledger, so its rules apply from here on (`ledger.py`)."""
+
+
+@stored(171)
+class ReasonCodesEnabled:
+    """All coordinators run 0.4.0 or later, so reasons are stored as codes from here on."""
 
 
 @stored(101)

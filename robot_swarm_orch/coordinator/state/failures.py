@@ -12,10 +12,12 @@ from typing import Dict, Iterator, NamedTuple, Protocol, Set, Tuple
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.coordinator.state.stored_reasons import stored_values, typed
 from robot_swarm_orch.domain.audit import NoteTopic
 from robot_swarm_orch.domain.loads import load_key
 from robot_swarm_orch.domain.needs import can_retry, cause_key, place_in, retry_id
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 
 KEPT = 1000
 """Beyond this number the oldest failures are forgotten."""
@@ -48,18 +50,19 @@ class Failures:
         self._open: Dict[str, Failure] = {}
         self._by_successor: Dict[Tuple[str, str], Set[str]] = {}
         for row in plain:
-            self._add(Failure(*row[:len(Failure._fields)]))
+            failure = Failure(*row[:len(Failure._fields)])
+            self._add(failure._replace(reason=typed(failure.reason)))
 
     def __iter__(self) -> Iterator[Failure]:
         return iter(self._open.values())
 
     def to_plain(self) -> tuple:
         """Return plain values for a snapshot."""
-        return tuple(map(tuple, self))
+        return tuple(map(stored_values, self))
 
     def failed(self, order: OrderRecord, reason: str) -> None:
         """Take in an order that has just failed."""
-        why = OrderReason.read(reason)
+        why = as_reason(reason)
         if order.parent or why.code in _SETTLED:
             return
         before = self._open.get(why.args['order']) if (
@@ -67,7 +70,7 @@ class Failures:
         self._remove(order.order_id)  # its id was forgotten, and used again
         self._add(Failure(
             order.order_id, order.changed_ms,
-            before.cause if before else cause_key(why.needing_person() or why), str(reason),
+            before.cause if before else cause_key(why.needing_person() or why), typed(reason),
             place_in(why), load_key(order.present.load_id),
             can_retry(order.leg, order.spec.pick, why)))
         if len(self._open) > KEPT:

@@ -25,6 +25,7 @@ class BaseFleet(Protocol):
     engaged: Set[str]
     index: int
     time_ms: int
+    has_reason_codes: bool
 
     @property
     def live(self) -> Dict[str, OrderRecord]:

@@ -30,7 +30,8 @@ from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.coordinator.state.records import Change, Effects
 from robot_swarm_orch.coordinator.state.site_versions import Versions
 from robot_swarm_orch.coordinator.state.slots import Slots
-from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
+from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import Counters
 from robot_swarm_orch.util.codec import pack, unpack
@@ -40,7 +41,8 @@ DIGEST_EVERY = 256
 
 _DIGESTS_KEPT = 8
 _DIGEST_WAITING = 1000
-_VERSION = 8
+_VERSION = 9
+_VERSION_WITH_SENTENCES = 8
 _VERSION_NOT_RESTORED = 7
 _VERSION_WITHOUT_LEDGER, _VERSION_WITHOUT_HEIRS, _VERSION_WITHOUT_ALARMS = 6, 5, 4
 _VERSION_OF_ONE_SITE, _VERSION_WITHOUT_TIES = 3, 2
@@ -60,7 +62,7 @@ class FleetState(OrderBook):
     `engaged` (ids of the other live orders: seldom more than there are robots), `due`
     (robots to which a command is to be sent), `slots`, `pauses`, `alarms`, `ties`, `versions` (of
     the site), `done`, `failed`, `cancelled` (counts), `failures`, `index`, `time_ms`,
-    `lost_period` (None unless the fleet was restored).
+    `lost_period` (None unless the fleet was restored), `has_reason_codes` (`stored_reasons.py`).
     """
 
     def __init__(self):
@@ -80,6 +82,7 @@ class FleetState(OrderBook):
         self.energy_hints = recalls.EnergyHints()
         self.failures = Failures()
         self.lost_period = None
+        self.has_reason_codes = False
         self.done = 0
         self.failed = 0
         self.cancelled = 0
@@ -109,7 +112,7 @@ class FleetState(OrderBook):
             if self.ties.ends:
                 tell_followers(self, effects)
             if why_not:
-                code = OrderReason.read(why_not).code.name  # the sentence contains ids
+                code = as_reason(why_not).code.name
                 self.counters.refuse(f'{type(event).__name__}: {code}')
                 effects.refused[position] = why_not
             robots.add(getattr(event, 'robot', ''))
@@ -254,8 +257,10 @@ class FleetState(OrderBook):
     @property
     def _version(self) -> int:
         """Return the format to write: the former one while nothing needs the new."""
-        if self.lost_period:
+        if self.has_reason_codes:
             return _VERSION
+        if self.lost_period:
+            return _VERSION_WITH_SENTENCES
         if self.ledger.is_open:
             return _VERSION_NOT_RESTORED
         if self.keeper.heirs:
@@ -298,6 +303,7 @@ class FleetState(OrderBook):
             raise InvariantError(f'the snapshot has version {version}, not {_VERSION}: it is from '
                                  'a newer release; install that release here too')
         state = cls()
+        state.has_reason_codes = version > _VERSION_WITH_SENTENCES
         (state.index, state.time_ms, state.done, state.failed, keeper, robots, live,
          waiting) = plain[:8]
         state.keeper = Keeper.from_plain(keeper)
@@ -337,6 +343,12 @@ def _compare(state, event, effects) -> str:
     return ''
 
 
+def _enable_reason_codes(state, event, effects) -> str:
+    """Apply a ReasonCodesEnabled. Stored sentences stay until their orders get other reasons."""
+    state.has_reason_codes = True
+    return ''
+
+
 _APPLY = {
     **robot_events.APPLY,
     **order_acts.APPLY,
@@ -351,6 +363,7 @@ _APPLY = {
     events.EnergyMeasured: recalls.note_energy,
     events.DependenciesRepaired: earlier_rules.repair,
     events.LedgerOpened: open_ledger,
+    events.ReasonCodesEnabled: _enable_reason_codes,
     events.AlarmRaised: alarms.begin,
     events.AlarmEnded: alarms.end,
     events.AlarmCovered: alarms.cover,

@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.state.load_places import note_step
 from robot_swarm_orch.coordinator.state.load_rules import why_not_pick
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
+from robot_swarm_orch.coordinator.state.stored_reasons import as_released, stored_form, typed
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.types import OrderKind, OrderStatus
 
@@ -184,7 +185,16 @@ class OrderBook:
     def touch(self, order: OrderRecord, effects: Effects) -> None:
         """Note that something of an order changed, so that it is told."""
         order.index, order.changed_ms = self.index, self.time_ms
+        order.convert_reasons(self._to_store)
         effects.orders.append(order.order_id)
+
+    def _to_store(self, reason: str) -> str:
+        """Return a reason as a snapshot gives it back, in the form that all members can read."""
+        return typed(reason) if self.has_reason_codes else as_released(reason)
+
+    def has_reason(self, order: OrderRecord, reason: str) -> bool:
+        """Return whether storing a reason would leave that of an order as it is."""
+        return stored_form(order.reason) == stored_form(self._to_store(reason))
 
     def move(self, order: OrderRecord, event: Event, effects: Effects, reason: str = '') -> None:
         """Take an order to its next state, and all that follows; RefusedEvent if none."""
@@ -250,7 +260,7 @@ class OrderBook:
 
     def cancel(self, order: OrderRecord, why: str, effects: Effects) -> None:
         """Cancel an order and its parts now, or each as soon as the table has a move for it."""
-        order.is_cancelled, order.why = True, why
+        order.is_cancelled, order.why = True, self._to_store(why)
         for one in self.parts_of(order) if order.state == State.SPLIT else (order,):
             one.is_cancelled, one.why = True, why
             if not self.take_cancellation(one, effects):

@@ -21,6 +21,7 @@ from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, PUBLIC, State, TRANSITIONS
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import OrderState
+from robot_swarm_orch.domain.reasons import as_reason
 
 GROUPS_KEPT = 1000
 """Groups whose orders have all ended, and of which it is still known how."""
@@ -140,9 +141,7 @@ def successor(state: Fleet, order_id: str) -> str:
     while order_id not in seen:
         seen.add(order_id)
         order = state.order(order_id)
-        # By its text, which is all that a replica restored from a snapshot has.
-        reason = OrderReason.read(str(order.reason) if order and order.state == State.FAILED
-                                  else '')
+        reason = as_reason(order.reason if order and order.state == State.FAILED else None)
         if reason.code in (OrderReason.LOAD_RESCUED, OrderReason.LOAD_ARRIVED):
             order_id = reason.args.get('rescue', '')
     return order_id

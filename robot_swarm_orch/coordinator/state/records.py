@@ -3,11 +3,12 @@
 """The records of the fleet state (orders, robots, open commands) and the effects of a batch."""
 
 from dataclasses import dataclass, field
-from typing import Dict, List, Optional, Tuple, Union
+from typing import Callable, Dict, List, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_flat
 from robot_swarm_orch.coordinator.state.legs import leg_under_way, legs_of
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.coordinator.state.stored_reasons import stored_form, stored_values, typed
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD
@@ -15,7 +16,7 @@ from robot_swarm_orch.domain.loads import LoadPlace
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind
-from robot_swarm_orch.util.codec import register, stored
+from robot_swarm_orch.util.codec import convert_values, register, stored
 
 
 _WORKS = (CommandKind.INSPECT, CommandKind.ACT, CommandKind.REPEATABLE_ACT)
@@ -141,6 +142,21 @@ class OrderRecord(FlatOrder):
     turn: int = 0
     has_freed_pick: bool = False
 
+    def __post_init__(self) -> None:
+        """Give stored sentences of earlier releases their codes."""
+        self.convert_reasons(typed)
+
+    @property
+    def has_reasons(self) -> bool:
+        """Return whether any of its fields holds a reason; most waiting orders have none."""
+        return bool(self.reason or self.why or self.chosen or self.drop_failure)
+
+    def convert_reasons(self, convert: Callable[[str], str]) -> None:
+        """Replace each reason that it holds."""
+        if self.has_reasons:
+            self.reason, self.why, self.chosen = map(convert, (self.reason, self.why, self.chosen))
+            self.drop_failure = self.drop_failure and convert(self.drop_failure)
+
     @property
     def present(self) -> Leg:
         """Return the leg that is under way."""
@@ -265,7 +281,7 @@ class OrderRecord(FlatOrder):
         """Return what is kept of it long after its end; see `ended_orders.py`."""
         reason = self.chosen_places if self.state == State.DONE else self.reason or self.why
         return (self.content, int(self.kind), int(self.state), self.index, self.changed_ms,
-                self.robot, reason, self.is_late)
+                self.robot, stored_form(reason), self.is_late)
 
     @classmethod
     def from_short(cls, order_id: str, short: tuple) -> 'OrderRecord':
@@ -273,6 +289,10 @@ class OrderRecord(FlatOrder):
         content, kind, state, index, changed_ms, robot, reason, is_late = short
         return cls(OrderSpec(order_id, '', kind, '', ''), 0, state, robot, index=index,
                    changed_ms=changed_ms, reason=reason, content=content, is_late=is_late)
+
+
+convert_values(OrderRecord, lambda order, values: (
+    stored_values(values) if order.has_reasons else values))
 
 
 @dataclass(frozen=True, slots=True)

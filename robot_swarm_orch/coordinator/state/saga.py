@@ -61,6 +61,7 @@ The table lists every move there is. Any other pair is refused and changes nothi
 
 from enum import IntEnum
 
+from robot_swarm_orch.domain.ack_reasons import AckCode
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.types import CommandKind, OrderKind, OrderState, Outcome
 
@@ -372,7 +373,7 @@ def assigned_event(kind):
     return Event.WORK_ASSIGNED if kind in WORK else Event.GO_ASSIGNED
 
 
-def answer_event(kind, outcome, reason=''):
+def answer_event(kind, outcome, code=None):
     """
     Return the event that a robot's last word on a command of this kind means.
 
@@ -383,6 +384,6 @@ def answer_event(kind, outcome, reason=''):
         return Event.STEP_DONE
     if kind not in SENDING or outcome == Outcome.FAILED:
         return Event.STEP_FAILED
-    if outcome == Outcome.REJECTED and reason != 'seen':
+    if outcome == Outcome.REJECTED and code is not AckCode.SEEN:
         return Event.NOT_STARTED
     return Event.DOUBTED if kind in DOUBTFUL else Event.STEP_FAILED

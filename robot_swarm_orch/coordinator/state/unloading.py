@@ -18,13 +18,14 @@ from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.lane_stock import is_enclosed, occupied
+from robot_swarm_orch.domain.ack_reasons import AckReason
 from robot_swarm_orch.domain.operator_commands import Unloading
 from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind, OrderKind, Outcome
 
-WHY = 'it carries a load without an order'
+WHY = OrderReason.HAS_STRAY_LOAD()
 
 
 def why_not_unload(act: Unloading, state: FleetState, reports: ReportBook, site: Site) -> str:
@@ -76,7 +77,7 @@ def unload(act: Unloading, state: FleetState, command: Callable) -> tuple:
     for kind in (CommandKind.GO, CommandKind.PICK):
         seq += 1
         steps += [command(robot, kind, place, order_id),
-                  events.CommandAcked(robot, seq, int(Outcome.DONE), WHY)]
+                  events.CommandAcked(robot, seq, int(Outcome.DONE), AckReason(WHY))]
     spec = OrderSpec(order_id, order_id, OrderKind.MOVE, place, place, robot=robot,
                      client=act.operator_id)
     return (events.OrderPlaced(spec),

@@ -22,6 +22,7 @@ from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.site.workflow.place_groups import places_for
 
 _Options = Optional[Tuple[Iterable[str], str]]
@@ -96,7 +97,7 @@ def _for_route(fleet: Fleet, order: OrderRecord) -> _Options:
     nodes = [view.site.places[drop].node for drop in drops]
     own = view.lanes(order.robot, sightings=False).usable_from(view.node(order.robot))
     is_overdue = bool(view.now_ms - order.held_ms >= 1000.0 * view.config.drop_wait_s
-                      and OrderReason.read(order.reason).part(*NEEDS_RECOVERY))
+                      and as_reason(order.reason).part(*NEEDS_RECOVERY))
     reaches, takers = view.site.can_reach, {order.robot: own} if is_overdue else {}
     for name in fleet.rules.equipped(order):
         theirs = view.lanes(name).usable_from(view.node(name))

@@ -25,6 +25,7 @@ from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import OrderKind
 
 _URGENT = 32    # orders that may preempt others in one round
@@ -154,7 +155,7 @@ class _Offers:
 
     def _held_back_rival(self, why: str, held_back: Collection[str]) -> Optional[str]:
         """Return the order for which a nearer robot was passed over, if that does not begin."""
-        taken = OrderReason.read(why).part(OrderReason.NEAREST_TAKEN)
+        taken = as_reason(why).part(OrderReason.NEAREST_TAKEN)
         if taken is None or taken.args['other'] in self.given:
             return None
         rival = self._fleet.view.state.live[taken.args['order']]

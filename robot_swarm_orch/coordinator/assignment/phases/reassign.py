@@ -12,6 +12,7 @@ from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import Bar, BY_ALARM, OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import OrderKind
 
 _NO_ROUTE_S = 5.0        # so that a brief closure changes nothing
@@ -108,7 +109,7 @@ class Reassign(_Transfer):
 
     def _is_by_operator(self, cut_off: str) -> bool:
         keeper = self.state.keeper
-        return bool(OrderReason.read(cut_off).part(*_BY_OPERATOR)
+        return bool(as_reason(cut_off).part(*_BY_OPERATOR)
                     and (keeper.shut_nodes or keeper.shut_edges))
 
     def _drives_on(self, order: OrderRecord) -> bool:
