@@ -90,7 +90,7 @@ def _in_places(client: Any) -> Ask:
     @cache
     def site() -> Optional[Site]:
         word = SiteEar(client).next_word(_SITE_S)
-        return word and site_of(word.now, word.before)
+        return None if word is None else site_of(word.now, word.before)
 
     def placed(one: Any) -> Any:
         known = site() if one.place else None

@@ -12,6 +12,7 @@ from math import inf
 from typing import Callable, Collection, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.reasons import Code
 from robot_swarm_orch.domain.robot_reasons import BLIND, REMEMBERED, SafetyDetail, TOO_NARROW
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.routes.lane_survey import LaneSurvey, survey_range_m
@@ -33,7 +34,8 @@ _MOVED_ON_M = 0.5      # a robot that has driven this far is no longer stopped
 _SAME_PLACE_M = 0.15
 _TURNING_RADPS = 0.3   # scans taken in a faster turn are not used
 _TRAP_MAX = 30         # nodes that are searched for a way out of a one-way lane
-_REPORTED_AS = {SafetyDetail.SCAN_REMEMBERED: REMEMBERED, SafetyDetail.SCAN_TOO_NARROW: TOO_NARROW}
+_REPORTED_AS: Mapping[Code, str] = {
+    SafetyDetail.SCAN_REMEMBERED: REMEMBERED, SafetyDetail.SCAN_TOO_NARROW: TOO_NARROW}
 
 
 @dataclass

@@ -94,7 +94,7 @@ class FleetWatch:
         picture = replace(
             self._of_leader or Picture('', 0.0), reports=reports, view=view,
             stops=tuple(port.last_stops()), simulation=simulation,
-            lease=view and Lease(view.term, view.leader_id, 0, 0.0, ()),
+            lease=None if view is None else Lease(view.term, view.leader_id, 0, 0.0, ()),
             site=site if site and (view is None or view.site_hash == site.hash) else None)
         rows = rows_of(picture, findings or (), self._offline if self._of_leader else ())
         if view is None and not is_paused(simulation) and (

@@ -101,7 +101,8 @@ def _inactive(subject: Subject) -> Cause:
 
 
 def _stale_odom(subject: Subject) -> Cause:
-    rows = {SafetyDetail.FROZEN: Why.ODOM_FROZEN, SafetyDetail.REJECTED: Why.ODOM_REJECTED}
+    rows: Dict[reasons.Code, CauseCode] = {
+        SafetyDetail.FROZEN: Why.ODOM_FROZEN, SafetyDetail.REJECTED: Why.ODOM_REJECTED}
     return (no_position(subject.picture, subject.robot, Why.POSITION_MISSING)
             or subject.cause(rows.get(subject.detail.code, Why.STALE_ODOM)))
 

@@ -64,7 +64,7 @@ def _names(order: OrderRecord, leader: Replica) -> Set[str]:
     site, names = leader.site, {order.parent}
     for leg in legs_of(order):
         load = leader.state.ledger.loads.get(leg.load_id)
-        for name in (leg.pick, leg.drop, *leg.alternates, load.place if load else ''):
+        for name in (leg.pick, leg.drop, *leg.alternates, load and load.place or ''):
             for place in site.place_groups.get(name, (name,)):
                 lane = site.deep_lane_of(place)
                 names.update(lane.places if lane else {place}.intersection(site.storage))
