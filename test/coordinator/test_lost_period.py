@@ -167,7 +167,6 @@ def test_a_fleet_that_was_not_restored_logs_nothing_new_for_a_report():
     group = Restorable()
     group.report('late')
     assert group.state.lost_period is None and not group.lost_work()
-    assert group.state.lost_period is None
     assert not any(b'late' in entry.data for entry in group.backup().entries)
 
 

@@ -21,8 +21,7 @@ import yaml
 pytestmark = pytest.mark.tier('commit')
 
 ROBOTS, ENTRIES = 8, 40
-OPTIONS = FleetOptions(backlog=2 * ROBOTS, scans=False, robot=RobotConfig(scan_required=False),
-                       step_s=0.05)
+OPTIONS = FleetOptions(backlog=2 * ROBOTS, scans=False, robot=RobotConfig(scan_required=False))
 
 
 @pytest.fixture(scope='module')
