@@ -139,6 +139,20 @@ allocation:
     | `auction` | {a.sizes.0.strategies.auction.time_s.p50} | {a.sizes.0.strategies.auction.gap_s:.1f} s | {a.sizes.1.strategies.auction.time_s.p50} | {a.sizes.1.strategies.auction.gap_s:.1f} s |
     | `greedy` | {a.sizes.0.strategies.greedy.time_s.p50} | {a.sizes.0.strategies.greedy.gap_s:.1f} s | {a.sizes.1.strategies.greedy.time_s.p50} | {a.sizes.1.strategies.greedy.gap_s:.1f} s |
 
+racks:
+  shared: true
+  run: {a: swarm bench orders --places 50000}
+  text: |
+    Among {a.places} rack places, matching {a.robots} idle robots with 1,000 orders takes {a.allocation_s.p50} (p50) and
+    {a.allocation_s.p99} (p99) of CPU time.
+
+deep-lanes:
+  shared: true
+  run: {a: swarm bench orders --lanes 10}
+  text: |
+    A block of {a.places} places in lanes of five first refuses a drop when it is {a.lifo.fill:.0%} full with `lifo`
+    lanes, and {a.fifo.fill:.0%} with `fifo` lanes.
+
 contacts:
   shared: true
   run: {a: swarm bench contacts --map config/site.yaml --robot-seconds 20000 --seconds 50 --workers 1}

@@ -130,6 +130,44 @@ def test_a_tall_truck_leaves_the_low_place_to_a_short_one_of_the_fleet(short, pl
     assert run.passed().drops == [('P', place)]
 
 
+# A lane whose load is on its way
+
+@pytest.mark.parametrize('lane', 'AF')
+def test_a_lane_takes_a_drop_while_its_last_load_waits_and_that_is_still_put_back(lane):
+    run = LaneRun([ship('R', lane + '3', **WAITS), store('P', lane, at_s=15)], {lane + '3': 'R'},
+                  check_log=True, expect=[{'order': 'store_P', 'state': 'done', 'by_s': 50},
+                                          {'order': 'ship_R', 'state': 'cancelled'}],
+                  events=[{'at_s': 18, 'for_s': 1, 'kill': 'c1'},
+                          {'at_s': 50, 'cancel': 'ship_R'}])
+    assert run.passed().drops == [('P', lane + '3'), ('R', 'B3')]
+
+
+@pytest.mark.parametrize('drop', ['A', 'A1'])
+@pytest.mark.parametrize('end, last', [('cancel', 'R'), ('confirm', 'P')])
+def test_the_last_free_place_is_kept_for_a_load_on_its_way(drop, end, last):
+    run = LaneRun([ship('R', 'A1', **WAITS), store('P', drop, at_s=12)],
+                  {'A1': 'R', 'A2': 'S', 'A3': 'T'}, site=lane_a_only(),
+                  events=[{'at_s': 25, end: 'ship_R'}])
+    run.run.advance(24.0)
+    assert 'A1 is kept for the load of order ship_R' in run.fleet.why('store_P')
+    run.run.advance(60.0, lambda: run.drops and run.drops[-1][1] == 'A1')
+    assert run.fleet.world.pallets.stock['A1'] == last
+
+
+def test_a_load_that_is_put_back_waits_for_the_drop_behind_it():
+    run = LaneRun([ship('R', 'A2', **WAITS), store('P', 'A', 'dock_3', at_s=12)], {'A2': 'R'},
+                  site=lane_a_only(), events=[{'at_s': 24, 'cancel': 'ship_R'}])
+    assert run.passed().drops == [('P', 'A3'), ('R', 'A2')]
+
+
+def test_the_pick_place_stays_kept_while_a_coordinator_runs_an_earlier_release():
+    run = LaneRun([ship('R', 'A3', **WAITS)], {'A3': 'R'}, 1)
+    run.fleet.replicas['c1'].note_releases(frozenset(), frozenset({'c1'}))
+    run.run.advance(25.0)
+    state = run.fleet.replicas['c1'].state
+    assert state.live['ship_R'].wait_ms and state.slots.why_taken('A3')
+
+
 # A place for a load that is in the way
 
 def test_a_free_place_is_in_another_lane_and_harms_no_order():

@@ -82,7 +82,7 @@ class DeepLanes:
         if lane is None:
             return None
         if place in self._state.ledger.stock:
-            return str(self._state.slots.why_taken(place))
+            return as_reason(self._state.slots.why_taken(place))
         return self._why_buried(order, lane, place, False) and self.why_no_pick(order, place)
 
     def why_no_drop(self, order: OrderRecord, place: str) -> Optional[str]:

@@ -70,7 +70,7 @@ class PlaceCosts:
         """Return the later cost of setting a load down at each place; inf behind a load."""
         costs_s = self._low_places_s(index, mask)
         if self._site.deep_lanes:
-            rows = index.lane_rows[mask]
+            rows = index.lane_rows.compress(mask)
             if (in_lane := rows >= 0).any():
                 costs_s[in_lane] += self._lane_drops_s(rows[in_lane], drop)
         return costs_s
@@ -79,7 +79,7 @@ class PlaceCosts:
         """Return the same for picks; it is negative where a pick clears a lane that is needed."""
         costs_s = np.zeros(np.count_nonzero(mask))
         if self._site.deep_lanes:
-            rows = index.lane_rows[mask]
+            rows = index.lane_rows.compress(mask)
             if (in_lane := rows >= 0).any():
                 costs_s[in_lane] = self._lane_picks_s(rows[in_lane])
         return costs_s
@@ -92,7 +92,7 @@ class PlaceCosts:
             low = index.in_reach(robot, index.is_slot)
             if np.count_nonzero(low) < np.count_nonzero(index.is_slot):
                 left = np.count_nonzero(low & ~index.is_full)
-                costs_s += (LOW_S + LAST_LOW_S / max(1, left)) * low[mask]
+                costs_s += (LOW_S + LAST_LOW_S / max(1, left)) * low.compress(mask)
         return costs_s
 
     def _lane_drops_s(self, rows: np.ndarray, drop: Drop) -> np.ndarray:

@@ -176,7 +176,9 @@ class PlaceGroups:
             index, mask = self._candidates(order, step, robot)
             if not mask.any():  # then say which places are out of reach
                 index, mask = self._candidates(order, step, None)
-            places = islice(index.each(mask), 4 * len(self._state.robots) + 1)
+            most, lanes = 4 * len(self._state.robots) + 1, self._view.deep_lanes
+            uncovered = (place for place in index.each(mask) if not lanes.is_buried(place, step))
+            places = dict.fromkeys((*islice(index.each(mask), most), *islice(uncovered, most)))
             self._found[key] = tuple(
                 OrderReason.PLACE_TWICE(place=place)
                 if place in _own(order) and place != order.place(step)

@@ -386,7 +386,7 @@ class OrdersOptions:
     places: Count = option('--places', 0, 'time the allocation of a working fleet in a warehouse '
                            'with N rack places, such as 50000', one_of=True)
     lanes: Count = option('--lanes', 0, 'measure how full N deep lanes are when they first refuse '
-                          'a drop, such as 12', one_of=True)
+                          'a drop, such as 10', one_of=True)
 
 
 @benchmark('desk', 'services.web_ui')

@@ -6,7 +6,7 @@ import json
 
 import pytest
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.evaluation.benchmarks.driving import allocation, rack_allocation
+from robot_swarm_orch.evaluation.benchmarks.driving import allocation, lane_fill, rack_allocation
 from robot_swarm_orch.evaluation.benchmarks.driving.allocation import AllocationBenchOptions
 
 pytestmark = pytest.mark.tier('commit')
@@ -41,6 +41,14 @@ def test_the_rack_case_times_a_fleet_that_works(monkeypatch):
     report = rack_allocation.measure(600, 3, 2.0, 1)
     assert report['places'] >= 600 and report['allocation_s']['count'] == 3
     assert report['orders']['accepted'] == 40 and sum(report['orders'].values()) >= 43
+
+
+@pytest.mark.tier('rotation')
+def test_a_small_block_of_lanes_is_filled_until_it_refuses_a_drop():
+    report = lane_fill.measure(2, 1)
+    assert report['lifo']['fill'] == 1.0
+    assert 'no place of block is free' in report['lifo']['reason']
+    assert report['fifo']['fill'] >= 0.6 and report['fifo']['orders_done'] > 0
 
 
 def test_people_read_a_table_and_a_bound_that_breaks_ends_with_an_exit_status(

@@ -36,7 +36,7 @@ class Places(Phase):
         if self.view.may_interrupt:
             self._detain(order, claims)
         if order.state in (State.TO_DROP, State.AT_DROP):
-            return self._drop_place(order, claims.places)
+            return self._free_pick(order) + self._drop_place(order, claims.places)
         if order.state in (State.TO_PICK, State.AT_PICK) and (
                 why_not := self.view.why_out_of_reach(order.robot, order.place('pick'))
                 or self.view.deep_lanes.why_not_approach(order)):
@@ -84,6 +84,11 @@ class Places(Phase):
                   and order.place_group('drop') and self.fleet.groups.is_wanted(order.target))
         return [events.OrderRedirected(order.order_id, '', '')] if is_due else []
 
+    def _free_pick(self, order: OrderRecord) -> Proposals:
+        """Let other loads into the deep lane that an order's load has left."""
+        is_due = self.state.has_reason_codes and self.view.deep_lanes.has_left(order)
+        return [events.PickPlaceFreed(order.order_id, order.leg)] if is_due else []
+
     def _first_place(self, order: OrderRecord, step: str, chosen: Set[str]) -> Proposals:
         """Give an empty robot a place of a group, or release its order."""
         place, choice = order.place(step), None
@@ -127,7 +132,8 @@ class Places(Phase):
     def _drop_place(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
         """Keep, change or wait for the drop place of a load that is on its way."""
         view, place = self.view, order.place('drop')
-        why_not = place and (view.why_no_drop(order, place) or self._why_failed(order)) or ''
+        why_not = place and (view.why_no_drop(order, place) or self._why_failed(order)
+                             or self.fleet.choice.why_needed(order.order_id, place)) or ''
         if place and not why_not:
             if deeper := view.deeper_place(order):
                 return self._go_deeper(order, deeper, chosen)

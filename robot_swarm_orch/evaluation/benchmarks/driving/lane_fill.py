@@ -3,7 +3,7 @@
 """
 `swarm bench orders --lanes N`: how full a block of deep lanes is when it first refuses a drop.
 
-Three robots drive in virtual time. The block starts 40 % full, and of every three orders two store
+Three fast robots drive in virtual time. The block starts 60 % full, and of three orders two store
 a load and one fetches any load. Each minute one place is closed for 25 s, as if somebody stood
 there, and one fetch in ten is canceled. A drop counts as refused once its order is held for a
 reason that runs into `drop_wait_s`. Loads that are on their way into the block count as stock.
@@ -23,9 +23,11 @@ from robot_swarm_orch.util.documents import Document
 
 FILL_MIN = 0.95
 DEPTH = 5
-_ROBOTS, _FULL, _STORES, _CANCELED = 3, 0.4, 2 / 3, 0.1
-_ORDER_PERIOD_S, _CLOSURE_PERIOD_S, _CLOSED_S, _CANCEL_AFTER_S = 20.0, 60.0, 25.0, 30.0
-_ORDERS_PER_PLACE = 10  # the block is full long before these have run
+_ROBOTS, _FULL, _STORES, _CANCELED = 3, 0.6, 2 / 3, 0.1
+_ORDER_PERIOD_S, _CLOSURE_PERIOD_S, _CLOSED_S, _CANCEL_AFTER_S = 15.0, 60.0, 25.0, 15.0
+_ORDERS_PER_PLACE = 8  # the block is full long before these have run
+_FAST = {'speed_mps': 2.5, 'acceleration_mps2': 3, 'brake_mps2': 3, 'jerk_mps3': 20,
+         'yaw_rate_radps': 4, 'yaw_acceleration_radps2': 12}
 
 
 def lane_site(lanes: int, access: str) -> Document:
@@ -67,7 +69,7 @@ def _day(lanes: int, access: str, rng: Random) -> Document:
     events += ({'at_s': minute * _CLOSURE_PERIOD_S, 'for_s': _CLOSED_S, 'block': rng.choice(slots)}
                for minute in range(1, int(duration_s / _CLOSURE_PERIOD_S)))
     return {'site': site, 'step_s': 0.1, 'duration_s': duration_s, 'orders': orders,
-            'events': events, 'robot': {'speed_mps': 2.0},
+            'events': events, 'robot': _FAST, 'world': {'pick_s': 1, 'drop_s': 1},
             'robots': {f'r{one}': {'at': f'park_{one}'} for one in range(1, _ROBOTS + 1)},
             'pallets': {'stock': {slot: f'at_{slot}' for slot in slots[:int(_FULL * len(slots))]}}}
 
