@@ -483,6 +483,7 @@ class Leader:
         self.availability = Availability(self._parts, self.state, self.reports, self.batteries,
                                          self.commanding.why_not_begin)
         self.availability.waits = ExpectedWaits(proxy(self.availability), self.traffic.scheduling)
+        self.availability.intents = self.traffic.intents
         self.dispatch = Dispatch(self.availability, self.commanding.to_place, self.term)
         self.evacuation = Evacuation(self.availability)
         self._needs_new_dispatch = False

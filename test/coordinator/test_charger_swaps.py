@@ -35,8 +35,8 @@ def test_a_robot_does_not_wait_for_a_charger_behind_a_paused_area(other_at, at_s
 
 
 @pytest.mark.parametrize('battery, drive_h, is_held', [
-    (0.12, 8, True), (0.25, 8, False), (0.25, 0.1, True)])
-def test_on_a_crowded_site_no_order_begins_until_a_nearly_empty_robot_charges(
+    (0.12, 8, False), (0.003, 8, True), (0.25, 0.05, True)])
+def test_on_a_crowded_site_orders_wait_only_for_a_robot_that_they_could_run_empty(
         battery, drive_h, is_held):
     run = Run(load_scenario({
         'site': {'nodes': {f'n{x}{y}': [3 * x, 3 * y] for x in range(3) for y in range(2)},
@@ -52,7 +52,8 @@ def test_on_a_crowded_site_no_order_begins_until_a_nearly_empty_robot_charges(
     assert (run.fleet.site.places['dock'].node in run.fleet.robots['low'].report.held) == is_held
 
 
-@pytest.mark.parametrize('robots, battery, begun', [(10, 0.12, 0), (10, 0.9, 2), (9, 0.12, 2)])
+@pytest.mark.parametrize('robots, battery, begun', [
+    (10, 0.003, 0), (10, 0.12, 2), (9, 0.003, 2)])
 def test_a_dense_site_runs_orders_side_by_side_unless_a_robot_is_nearly_empty(
         robots, battery, begun):
     nodes = {f'n{x}{y}': [3 * x, 3 * y] for x in range(8) for y in range(2)}

@@ -65,6 +65,22 @@ def test_one_of_two_robots_that_meet_head_on_waits_in_the_bay(corridor):
     assert (len(routes[0]), routes[1][2:5]) == (6, ['n3', 'bay', 'n3'])
 
 
+def test_a_robot_that_leaves_late_makes_way_just_before_it_would_delay_another(corridor):
+    moves, at = corridor
+
+    def plan_with(**resting):
+        return planned(moves, {0: errand(at('n0'), at('n6'), ready_s=100.0),
+                               1: errand(at('n3'), **resting)})
+
+    def arrival_s(made):
+        return Schedule(moves, made.steps).timed_route(0)[-1].depart_s
+    early = plan_with(leaves_late=True)
+    leaves_s, = early.leaves_s.values()
+    assert not plan_with().leaves_s and leaves_s > 100.0
+    assert arrival_s(plan_with(ready_s=leaves_s)) == pytest.approx(arrival_s(early))
+    assert arrival_s(plan_with(ready_s=leaves_s + 3.0)) > arrival_s(early) + 1.0
+
+
 @pytest.mark.parametrize('urgent', [0, 1])
 def test_the_robot_with_the_larger_weight_keeps_its_lane(corridor, urgent):
     moves, at = corridor

@@ -25,6 +25,7 @@ from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.assignment.route_costs import Delays, Lanes, RouteCosts
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
+from robot_swarm_orch.coordinator.intents import Intent, Intents, Stage
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import CARRYING
 from robot_swarm_orch.domain.order_reasons import (
@@ -123,6 +124,7 @@ class Availability(RobotFacts):
         self.out_of_order: Mapping[str, str] = {}
         self.may_interrupt = False
         self.waits: Optional[Waits] = None
+        self.intents: Intents = {}  # shared with traffic control
         self._has_types = bool(self.site.only or self.site.driving or self.site.has_reach_limits)
         self._with_reach = {kind.name: kind for kind in self.site.robot_kinds if kind.reach_m}
         self._nodes: FrozenSet[int] = frozenset()  # closed by operators, doors and lifts
@@ -141,6 +143,16 @@ class Availability(RobotFacts):
     def is_scheduled(self) -> bool:
         """Return whether robots follow a schedule, so that `waits` can be asked."""
         return self.waits is not None and self.waits.are_known
+
+    def intent(self, robot: str) -> Optional[Intent]:
+        """Return the intent of a robot, if it has a place and no order to drive for."""
+        return self.intents.get(self.state.keeper.numbers[robot])
+
+    def may_return(self, robot: str) -> bool:
+        """Return whether a robot that traffic has moved off its place is to be sent back now."""
+        intent = self.intent(robot)
+        return (intent is not None and intent.stage is Stage.MAY_RETURN
+                and self.state.robots[robot].open is None and self.node(robot) != intent.node)
 
     def update(self, now_s: float, now_ms: int, closed: Iterable[int],
                out_of_order: Mapping[str, str], may_interrupt: bool,

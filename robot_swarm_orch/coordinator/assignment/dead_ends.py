@@ -7,8 +7,8 @@ A dead end serves one robot at a time. By Little's law it is fully used when the
 to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
 very robot. A schedule finds a place to wait for one more. A crowded site counts as a single dead
-end, since each trip needs all its free nodes. No order begins on a dense site while a robot that
-has to reach a charger lacks the charge to make way for it first.
+end, since each trip needs all its free nodes. No order begins while the charging plan has a robot
+that could not make way for it, and then reach its charger.
 
 Otherwise an order waits only for orders that are about as urgent or more, and that still advance.
 There are finitely many of those, so none waits for ever.
@@ -30,9 +30,6 @@ _CHANGE_LANES = 8.0
 """Time in which one robot clears the mouth of a dead end and the next one enters, in lanes."""
 
 _WHOLE_SITE: Nodes = ()
-
-_RESERVES = 1.5
-"""A robot on a dense site should reach a charger with this multiple of `battery_reserve`."""
 
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
@@ -61,7 +58,6 @@ class DeadEndLimits:
         self._at = {name: dead_ends[place.node] for name, place in site.places.items()
                     if place.node in dead_ends}
         self._has_loads = not self._at.keys().isdisjoint((*site.storage, *site.stations))
-        self._chargers = {site.places[name].node for name in site.chargers}
         self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
         self._floors_s: Dict[Nodes, float] = {}
         self._emptiest = ''  # the robot for whose battery a dense site holds back all orders
@@ -75,34 +71,16 @@ class DeadEndLimits:
             return site
         return (*site, *{self._at[name]: None for name in places_left(order) if name in self._at})
 
-    def count(self, urgency_s: Callable[[OrderRecord], float]) -> None:
+    def count(self, urgency_s: Callable[[OrderRecord], float], charges_first: str = '') -> None:
         """Begin a decision with the orders that have a robot; see `backlog.bonus_s`."""
         self._under_way.clear()
         self._floors_s.clear()
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
-        self._emptiest = self._nearly_empty() if self._view.is_dense else ''
+        self._emptiest = charges_first
         if self._emptiest:
             self._floors_s[_WHOLE_SITE] = inf
-
-    def _nearly_empty(self) -> str:
-        """Return the robot that needs a charger most urgently and can get to one, or ''."""
-        view = self._view
-        if view.batteries.chargers.failed or view.state.pauses.areas:
-            return ''
-        return min((name for name in filter(view.is_working, view.state.robots)
-                    if 0.0 < view.battery(name) < self._needed(name)
-                    and view.node(name) not in self._chargers
-                    and name not in view.state.pauses.newcomers
-                    and any(view.has_route(name, charger) for charger in view.site.chargers)),
-                   key=view.battery, default='')
-
-    def _needed(self, robot: str) -> float:
-        """Return the charge that lasts a robot for one order's trip, and its own to a charger."""
-        view = self._view
-        trips = 2.0 * _longest_trip_s(view) * view.consumption(robot).drive
-        return min(view.config.charge_below, _RESERVES * view.config.battery_reserve + trips)
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:
         """Count an order that gets a robot."""

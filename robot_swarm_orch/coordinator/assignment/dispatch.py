@@ -23,6 +23,7 @@ from robot_swarm_orch.coordinator.assignment.phases.places import Places
 from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Reassign
 from robot_swarm_orch.coordinator.assignment.phases.rest import Rest
 from robot_swarm_orch.coordinator.assignment.phases.urgency import Inherit
+from robot_swarm_orch.coordinator.assignment.resting_places import update_intents
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -66,6 +67,8 @@ class Dispatch:
         if (effects.orders or effects.commands or effects.closed or effects.ways or effects.moves
                 or effects.alarm):
             self._pacing.wake()
+        if effects.alarm:  # no round is made during an alarm for the whole site
+            self._view.intents.clear()
         for order in filter(None, map(self._state.order, effects.orders)):
             self._containment.call('statistics', None, self._view.stays.applied, order.order_id)
             fleet.queue.update(order.order_id)
@@ -80,7 +83,7 @@ class Dispatch:
         if queue.outdated or queue.urgencies.has_unchecked or self.round.claims.early:
             self._pacing.wake()
         robots = self._containment.each(self._state.keeper.names, lambda name: [
-            self.fleet.rules.why_not_idle(name) or view.has_idled(name)])
+            self.fleet.rules.why_not_idle(name) or (view.has_idled(name), view.may_return(name))])
         return self._pacing.is_due(view.now_s, (queue.backlog.version, view.is_scheduled, robots))
 
     def idle(self, excluded: Collection[str]) -> List[Candidate]:
@@ -95,6 +98,8 @@ class Dispatch:
         fleet.time.begin()
         self.round = Round(fleet, self.idle(excluded), self.round)
         self._containment.call('the energy forecast', None, fleet.forecast.update)
+        self._containment.call('charging', None, update_intents, fleet.forecast,
+                               fleet.charging.plan)
         fleet.plugins.begin_round()
         proposals = []
         for name in PHASES:

@@ -126,6 +126,10 @@ class DeadlockResolution:
         """Return whether a robot has an unfinished trip."""
         return bool(self._running) and any(robot in one.plan.robots for one in self._running)
 
+    def nodes(self) -> Set[int]:
+        """Return the nodes that are kept for plans."""
+        return self._frozen.union(*(plan.nodes for plan in self._plans))
+
     def reserves(self, node: int) -> bool:
         """Return whether a node is kept for a plan."""
         return node in self._frozen or any(node in one.plan.nodes for one in self._running)

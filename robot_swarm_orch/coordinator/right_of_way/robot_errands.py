@@ -39,6 +39,9 @@ _AFTER_ORDER = 0.2
 _FROM_REST, _FROM_CHARGER = 1.0, 5.0
 """What it costs otherwise, in seconds of an order."""
 
+_NEARLY_FULL = 0.9
+"""A robot on a charger that has less makes way as late as it can."""
+
 
 class Itinerary(NamedTuple):
     """
@@ -120,21 +123,30 @@ class RobotErrands:
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
                 shut: FrozenSet[Lane]) -> Errand:
         order_stops, pace, is_charge_short = self._itinerary(request.number)
-        idle = _SHORT_OF_CHARGE if is_charge_short else _WITHOUT_ORDER
         arrives_s, yaw_rad, is_there = self._arrival(now_s, request, base, pace)
         arrives_s += self._situation.obstacle_wait_s(request.number) or 0.0
         stay_s, stops = self._stops(now_s, request, base, order_stops)
         is_detained, has_order = base.is_detained(now_s, request), bool(stops and order_stops)
-        leaves_anyway = has_order or is_detained and request.goal < 0
+        intent = self._situation.intents.get(request.number)
+        if intent is not None and intent.node == base.node and request.goal < 0:
+            stay_s = intent.stay_s(request.report.battery)
+        idle = _SHORT_OF_CHARGE if is_charge_short else _WITHOUT_ORDER
+        weight = self._weight(now_s, request, has_order, idle)
+        ends_on_charger = self._is_charger(stops[-1].node if stops else base.node)
+        if has_order or is_detained and request.goal < 0 and intent is None:
+            aside = _AFTER_ORDER
+        elif ends_on_charger or intent is not None and intent.must_charge:
+            aside = _FROM_CHARGER / weight  # or an urgent robot would wait, so as not to be moved
+        else:
+            aside = _FROM_REST / idle
         closed = self._restrictions.closed_to(request.number)
         return Errand(
             base.node, arrives_s + stay_s, yaw_rad, not (is_there or is_detained),
-            leaving=self._leaving(now_s, base, arrives_s, pace), pace=pace,
-            weight=self._weight(now_s, request, has_order, idle),
-            barred=self._situation.obstructions.barred_to(request.number),
+            leaving=self._leaving(now_s, base, arrives_s, pace), pace=pace, weight=weight,
+            aside=aside, barred=self._situation.obstructions.barred_to(request.number),
             closed_lanes=shut | closed if shut else closed,
-            aside=_AFTER_ORDER if leaves_anyway else self._aside(
-                stops[-1].node if stops else base.node) / idle).with_stops(stops)
+            leaves_late=ends_on_charger and not has_order and request.report.battery < _NEARLY_FULL
+        ).with_stops(stops)
 
     def _arrival(self, now_s: float, request: ReservationRequest, base: Base,
                  pace: float) -> Tuple[float, float, bool]:
@@ -208,6 +220,6 @@ class RobotErrands:
         weight = 2.0 ** ((request.priority - NORMAL_PRIORITY) / _DOUBLING) if has_order else idle
         return float(weight + (request.goal >= 0) * (now_s - request.goal_s) / _AGING_S)
 
-    def _aside(self, node: int) -> float:
+    def _is_charger(self, node: int) -> bool:
         place = self._moves.site.place_at(node)
-        return _FROM_CHARGER if place and place.kind == PlaceKind.CHARGER else _FROM_REST
+        return place is not None and place.kind == PlaceKind.CHARGER

@@ -47,6 +47,9 @@ _LOST_SHARE, _LOST_S = 0.08, 15.0
 _RESUME_S = 0.5
 """A schedule that was suspended is sought again after this long [s]."""
 
+_SETTING_OUT_S = 2.0
+"""A robot that leaves late is sent off this long before it has to go [s]."""
+
 _BACKING_S = 15.0
 """A robot that was granted a one-way lane backwards asks for the next within this time [s]."""
 
@@ -271,7 +274,8 @@ class Scheduling:
         keep for itself although another robot is to have it in between.
         """
         base, request = self.bases[robot], self._requests[robot]
-        if base.is_detained(self._now_s, request):
+        if base.is_detained(self._now_s, request) or request.goal < 0 and (
+                self._now_s + _SETTING_OUT_S < self.plans.plan.leaves_s.get(robot, -inf)):
             return
         passed = {*base.behind, base.node}
         schedule, locked = self.plans.schedule, dict.fromkeys(base.nodes, 0)

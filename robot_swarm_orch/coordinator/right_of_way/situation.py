@@ -6,6 +6,7 @@ from collections import Counter
 from typing import Callable, Dict, FrozenSet, Iterable, Mapping, Optional, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.coordinator.intents import Intents
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
@@ -42,6 +43,7 @@ class Situation:
         self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
         self._restrictions, self._manual = restrictions, manual
         self.site, self.obstacles, self.obstructions = graph.site, obstacles, obstructions
+        self.intents: Intents = {}
         self._unwelcome = graph.site.escape.union(
             (graph.site.places[name].node for name in graph.site.stations),
             *(zone.doors for zone in graph.site.free_zones))
@@ -108,10 +110,12 @@ class Situation:
         return place is not None and place.kind == PlaceKind.CHARGER
 
     def is_urgent(self, robot: int) -> bool:
-        """Return whether a robot is on its way to charge, and has too little left to wait."""
-        request = self._requests.get(robot)
-        return (request is not None and request.report.battery < self._urgent_below
-                and self.goes_to_charge(robot))
+        """Return whether a robot has too little charge to wait, or frees a charger for such."""
+        request, intent = self._requests.get(robot), self.intents.get(robot)
+        if request is None or request.goal < 0:
+            return False
+        return intent is not None and intent.is_urgent or (
+            request.report.battery < self._urgent_below and self.goes_to_charge(robot))
 
     def closed_nodes(self) -> Set[int]:
         """Return the nodes that are closed to every robot."""

@@ -37,6 +37,7 @@ from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.right_of_way.returns import Returns
 from robot_swarm_orch.coordinator.right_of_way.rule_policy import RulePolicy
 from robot_swarm_orch.coordinator.right_of_way.schedule_policy import SchedulePolicy
 from robot_swarm_orch.coordinator.right_of_way.scheduling import (
@@ -114,6 +115,9 @@ class Traffic:
         self._making_way = MakingWay(
             graph, requests, situation, next_units, claims, self.waits, restrictions, self._watch,
             cost_s, admit=travel.admit if travel else None)
+        self.intents = situation.intents
+        self._returns = Returns(requests, situation, scheduling, self._making_way,
+                                coordinator.charge_below)
         self._rules: GrantPolicy = RulePolicy(
             units.junction, requests, self.waits,
             Oncoming(graph, units.single_lanes, requests, claims, cost_s),
@@ -140,7 +144,8 @@ class Traffic:
         request = self._requests.get(robot)
         if request is None:
             request = self._requests[robot] = ReservationRequest(robot)
-        request.receive(now_s, report, priority, awaits_work)
+        is_pinned = robot in self.intents and self.intents[robot].pins(report)
+        request.receive(now_s, report, priority, awaits_work or is_pinned)
         self._containment.call(self._rules.name, None, self._making_way.observe, request)
         if robot in self._manual.nodes and any(
                 self._next_units.is_at(report.pose, node) for node in report.held):
@@ -213,6 +218,8 @@ class Traffic:
             self._advice_due_s = now_s + _ADVICE_PERIOD_S
         # Advice is for the next decision: the newest plan may have begun or ended the schedule.
         self._policy().advise(now_s, is_due)
+        if is_due:
+            self._returns.update(now_s)
 
     def _drop_plans(self) -> None:
         """Let robots plan for themselves, and evaluate each request anew."""

@@ -40,6 +40,7 @@ class Errand(NamedTuple):
     leaving: its other reserved nodes, and when it will have released each. pace: its time per
     second of a move. weight: of its delay against that of other robots. aside: what each second
     costs in which it makes way after its last stop. barred, closed_lanes: where it may not drive.
+    leaves_late: whether it gains by staying, as on a charger; see `Plan.leaves_s`.
     """
 
     node: int
@@ -53,6 +54,7 @@ class Errand(NamedTuple):
     aside: float = 1.0
     barred: FrozenSet[int] = frozenset()
     closed_lanes: FrozenSet[Lane] = frozenset()
+    leaves_late: bool = False
 
     @property
     def last_stop(self) -> Optional[int]:
@@ -109,6 +111,8 @@ class Plan(NamedTuple):
     a stop. cut_off: those that could not reach their next stop even alone, each with the path of
     the first closed move on its way; they make way like idle ones. in_the_way: those that are to
     rest on another's quickest route. holds: those that begin within the time window.
+    leaves_s: until when each robot that leaves late can stay, and delay none that has a stop.
+    One that is yet to arrive stays until a later plan says so.
     """
 
     steps: Steps = NO_STEPS
@@ -118,3 +122,4 @@ class Plan(NamedTuple):
     cut_off: Dict[int, Nodes] = {}
     in_the_way: FrozenSet[int] = frozenset()
     has_improved: bool = False
+    leaves_s: Dict[int, float] = {}

@@ -8,13 +8,14 @@ from typing import Dict, List, NamedTuple, Optional, Sequence
 import numpy as np
 from robot_swarm_orch.routing.schedule import kernel
 from robot_swarm_orch.routing.schedule.errands import (
-    DEPART, Errand, Floor, Holds, NO_STEPS, Steps, UNTIL)
+    DEPART, Errand, Floor, Holds, NO_STEPS, ROBOT, Steps, UNTIL)
 from robot_swarm_orch.routing.schedule.open_moves import Access, Bounds, OpenMoves
 from robot_swarm_orch.routing.schedule.reservations import keeping_out
 from robot_swarm_orch.types import Nodes
 
 _AT_LAST_STOP = np.empty(0, dtype=bool)
 _UNLIMITED = 1 << 62
+_LATE_S = 1000.0  # a trial delay, longer than any robot can put off its steps
 
 
 class Found(NamedTuple):
@@ -99,6 +100,18 @@ class Fleet:
         waits_s: np.ndarray = kernel.retime(*self._arrays, self._held, self._left_s.copy(),
                                             steps.copy())
         return waits_s
+
+    def latest_start_s(self, steps: Steps, robot: int) -> float:
+        """Return how late a robot can begin its steps, and delay no robot that has a stop."""
+        moves, robots = self._arrays
+        ready_s, early, late = robots.ready_s.copy(), steps.copy(), steps.copy()
+        ready_s[robot] += _LATE_S
+        kernel.retime(moves, robots, self._held, self._left_s.copy(), early)
+        kernel.retime(moves, robots._replace(ready_s=ready_s), self._held, self._left_s.copy(),
+                      late)
+        counts = (robots.stops[steps[:, ROBOT].astype(int), 0] >= 0) & (early[:, DEPART] < inf)
+        delays_s = late[counts, DEPART] - early[counts, DEPART]
+        return float(ready_s[robot] - delays_s.max(initial=0.0))
 
     def commit(self, steps: Steps) -> None:
         """Let the robots of some first steps begin with no other move."""

@@ -87,7 +87,10 @@ def plan(open_moves: OpenMoves, snapshot: Snapshot,
                 dict(zip(names, search.tried)),
                 frozenset(names[robot] for robot in search.without_route),
                 {names[robot]: path for robot, path in fleet.cut_off.items()},
-                frozenset(names[robot] for robot in search.resting_in_the_way()), has_improved)
+                frozenset(names[robot] for robot in search.resting_in_the_way()), has_improved,
+                {names[robot]: inf if errand.stops else fleet.latest_start_s(search.steps, robot)
+                 for robot, errand in enumerate(fleet.errands)
+                 if errand.leaves_late and robot in search.steps[:, ROBOT]})
 
 
 def warm_up(moves: TimedMoves) -> None:

@@ -31,6 +31,7 @@ _CONSIDERED = 24  # robots at the head of the queue for which a charger is sough
 # What a robot gains on a waiting one before it gives up its charger: usually, and at least.
 _USUAL_LEAD, _LEAST_LEAD = 0.1, 0.02
 _CHEAP_WAIT = 0.05  # on a crowded site, a wait that uses less charge beats a further charger
+_MAKING_WAY_TWICE = 2.0  # for an order's trip, and as much again on the way to a charger
 _SWAPS_PER_TURN = 8.0  # a turn of topping up lasts this many times as long as a change of robots
 
 
@@ -43,7 +44,8 @@ class ChargingPlan:
     their way, and get no order. leaving: robots that make room, each with the robot that gets the
     charger, or ''. waiting: robots that need a charger and have none. is_urgent: whether one of
     these is in danger of running empty. spare: free chargers that nobody needs. topping_up: robots
-    that charge without need, and may get an order.
+    that charge without need, and may get an order. first: a robot that has to reach a charger
+    before any order begins, or ''.
     """
 
     to_charge: Dict[str, str] = field(default_factory=dict)
@@ -53,6 +55,7 @@ class ChargingPlan:
     is_urgent: bool = False
     spare: List[str] = field(default_factory=list)
     topping_up: Set[str] = field(default_factory=set)
+    first: str = ''
 
 
 def low_below(config: CoordinatorConfig, needed: float) -> float:
@@ -80,8 +83,17 @@ def plan_charging(forecast: Forecast, robots: Sequence[str], targets: Mapping[st
     if not forecast.chargers:
         return ChargingPlan()
     kind = _CrowdedRound if forecast.view.is_crowded and forecast.view.may_interrupt else _Round
-    return kind(forecast, targets, topping_up, plugins).plan(
+    plan = kind(forecast, targets, topping_up, plugins).plan(
         robots, low_below(forecast.view.config, needed), wanted, may_top_up)
+    view = forecast.view
+    # On a dense site any trip can move any robot, and the charger's route is the order's too.
+    if view.is_dense and not (forecast.health.failed or view.state.pauses.areas):
+        plan.first = min((
+            name for name in sorted({*plan.busy, *plan.waiting})
+            if view.node(name) not in forecast.charger_at and 0.0 < view.battery(name) < min(
+                view.config.charge_below, _MAKING_WAY_TWICE * forecast.making_way(name))),
+            key=view.battery, default='')
+    return plan
 
 
 class _Queue:
@@ -127,7 +139,7 @@ class _Round:
         self._forecast, self._view = forecast, forecast.view
         self._state, self._config = self._view.state, self._view.config
         self._targets, self._was_topping_up, self._plugins = targets, topping_up, plugins
-        self._charger_at = {node: name for name, node in forecast.node_at.items()}
+        self._charger_at = forecast.charger_at
         self._plan = ChargingPlan()
         self._holders: Dict[str, str] = {}  # charger -> the robot that is there or on its way
         self._free: List[str] = []
@@ -191,12 +203,11 @@ class _Round:
     def _hold(self, robot: str, low: float) -> bool:
         """Note a robot that has a charger; return whether it can charge there."""
         forecast, record = self._forecast, self._state.robots[robot]
-        charger = record.parking if record.parking in forecast.node_at else ''
+        charger = record.parking if record.parking in forecast.node_at else self._own(robot, low)
         if not charger and record.open is None and not record.order_id:
             charger = self._charger_at.get(self._view.node(robot), '')
-            if charger and self._is_kept(charger):  # it was pushed onto another robot's charger
-                self._plan.leaving[robot] = ''
-                return False
+            if charger and self._is_kept(charger):
+                return False  # traffic has moved it there, and moves it on when the other is back
         if not charger:
             return False
         self._holders[charger] = robot
@@ -207,9 +218,16 @@ class _Round:
             self._plan.topping_up.add(robot)
         elif not self._has_enough(robot):
             self._plan.busy.add(robot)
-            if record.open is None and self._view.node(robot) != forecast.node_at[charger]:
-                self._plan.to_charge[robot] = charger  # traffic moved it away
+            if self._view.may_return(robot):
+                self._plan.to_charge[robot] = charger
         return True
+
+    def _own(self, robot: str, low: float) -> str:
+        """Return the charger that a low robot keeps while it makes way, '' for none."""
+        intent = self._view.intent(robot)
+        if intent is None or not (intent.must_charge and self._is_low(robot, low)):
+            return ''
+        return self._charger_at[intent.node]
 
     def _is_kept(self, charger: str) -> bool:
         return any(record.parking == charger for record in self._state.robots.values())
@@ -338,7 +356,8 @@ class _CrowdedRound(_Round):
                            for one in kept.values())
         self._free = [name for name in self._forecast.chargers
                       if name not in kept and not self._state.slots.aims_at(name)]
-        needy = [name for name in sorted(robots, key=lambda name: records[name].open is None)
+        needy = [name for name in sorted(robots, key=lambda name: (records[name].open is None,
+                                                                   not self._own(name, low)))
                  if not self._hold(name, low) and self._is_low(name, low)
                  and self._forecast.chargers_of(name)]
         queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
@@ -355,14 +374,15 @@ class _CrowdedRound(_Round):
     def _hold(self, robot: str, low: float) -> bool:
         forecast, record = self._forecast, self._state.robots[robot]
         for charger in (self._charger_at.get(self._view.node(robot), ''),
-                        '' if record.open is None else record.parking):
+                        self._own(robot, low) if record.open is None else record.parking):
             if (charger in self._free and charger not in self._holders
                     and forecast.may_use(robot, charger) and not forecast.health.is_failing(robot)
                     and (charger == record.parking or self._is_low(robot, low))):
                 self._holders[charger] = robot
                 if not self._has_enough(robot):
                     self._plan.busy.add(robot)
-                if charger != record.parking:
+                if self._view.may_return(robot) or charger != record.parking and (
+                        self._view.node(robot) == forecast.node_at[charger]):
                     self._plan.to_charge[robot] = charger
                 return True
         return False

@@ -48,7 +48,6 @@ class EnergyManager:
         self.plan = ChargingPlan()
         self._released: Dict[str, float] = {}  # robot -> the charge that its last order lacked
         self._moved_s: Dict[str, float] = {}
-        self._free_s: Dict[str, float] = {}    # since when a displaced robot's charger is free
         self.loaded: Dict[str, float] = {}
         self._unwatched: List[str] = []        # robots that this round has yet to check
         self._watch_s = -inf
@@ -85,11 +84,6 @@ class EnergyManager:
                 del self.plan.leaving[name]
                 decided += self._release(order, OrderReason.CHARGER_YIELDED(robot=successor))
         return decided
-
-    def departures(self) -> Dict[str, str]:
-        """Return the charger of each robot that sets out now."""
-        return {name: charger for name, charger in self.plan.to_charge.items()
-                if self._may_go(name, charger)}
 
     # Orders to charge
 
@@ -196,19 +190,6 @@ class EnergyManager:
     def _needs(self, order: OrderRecord) -> float:
         return (self._forecast.for_leg(order) + self._reserve
                 + self._forecast.queueing(order.robot) + _HYSTERESIS)
-
-    # Moving robots
-
-    def _may_go(self, name: str, charger: str) -> bool:
-        """Return whether a robot sets out; one that was moved off its charger lets others pass."""
-        if self._state.robots[name].parking != charger or self._view.is_crowded:
-            return True
-        if not self._state.keeper.is_free(self._forecast.node_at[charger]):
-            self._free_s.pop(name, None)
-        elif self._view.now_s - self._free_s.setdefault(name, self._view.now_s) >= _STANDS_S:
-            del self._free_s[name]
-            return True
-        return False
 
     def waits(self) -> List[Tuple[str, str]]:
         """Return (robot, its charger or '') for the robots that charge or wait for a charger."""

@@ -31,6 +31,7 @@ class Forecast:
         self.view, self._state, self._site, self._config = view, view.state, view.site, view.config
         self.health, self.chargers = view.batteries.chargers, view.site.chargers
         self.node_at = {name: view.site.places[name].node for name in self.chargers}
+        self.charger_at = {node: name for name, node in self.node_at.items()}
         self._to_charger: Dict[str, float] = {}
         self._chargers_of: Dict[str, Sequence[str]] = {}
         self._queue_s = 0.0
@@ -99,6 +100,12 @@ class Forecast:
         if robot not in self._to_charger:
             self._to_charger[robot] = self._trip(robot, ())
         return self._to_charger[robot]
+
+    def making_way(self, robot: str) -> float:
+        """Return what making way for one trip can cost a robot, with the wait for others."""
+        use, routes = self.view.consumption(robot), self.view.parts.travel.routes
+        waits = len(self._state.robots) if self.view.is_dense else 0
+        return float(routes.longest_s * use.pace * (2.0 * use.drive + waits * use.rest))
 
     def _trip(self, robot: str, by_way_of: Sequence[int]) -> float:
         """Return what a robot needs to visit some nodes and then reach a charger."""

@@ -229,7 +229,7 @@ class Match(Phase):
         offers = _Offers(fleet, round_)
         proposals = offers.check_held()
         held = set(offers.asked)
-        fleet.starts.dead_ends.count(queue.urgency_s)
+        fleet.starts.dead_ends.count(queue.urgency_s, fleet.charging.plan.first)
         bidders = self._bidders(available)
         queues = offers.queues() if round_.unclaimed or bidders else NO_QUEUES
         if bidders and not fleet.bids.unsent:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Sends the robots that do not work to charge, park or wait, and lets loaded ones continue."""
 
-from typing import Dict, List, Tuple
+from typing import Collection, Dict, List, Tuple
 
 from robot_swarm_orch.coordinator.assignment import diversions, parking
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
@@ -38,7 +38,7 @@ class Rest(Phase):
     def _places(self, round_: Round) -> Dict[str, str]:
         """Return where robots are sent."""
         view, plan = self.view, self.fleet.charging.plan
-        places = {name: charger for name, charger in self.fleet.charging.departures().items()
+        places = {name: charger for name, charger in plan.to_charge.items()
                   if name not in round_.claims.robots}
         early = [name for name in round_.claims.early
                  if name not in places and name not in plan.busy and not view.why_not_begin(name)]
@@ -48,6 +48,8 @@ class Rest(Phase):
                 if place := parking.place_to_wait(view, name, wait, places.values()):
                     places[name] = place
         robots, leaving = self._to_park(round_, places, early)
+        places.update(self._returns(robots, {*leaving, *plan.busy, *plan.waiting}, places))
+        robots = [robot for robot in robots if robot.name not in places]
         latest = self.state.ended.newest() if view.config.park_near_demand else ()
         places.update(parking.places_to_park(
             view, robots, leaving, latest, plan.spare, round_.load, self.fleet.plugins,
@@ -57,6 +59,15 @@ class Rest(Phase):
                 if place := parking.aside(view, name, places.values(), plan.leaving.get(name, '')):
                     places[name] = place
         return places
+
+    def _returns(self, robots: List[Candidate], excluded: Collection[str],
+                 places: Dict[str, str]) -> Dict[str, str]:
+        """Return the places of resting robots that have made way, unless in a limited area."""
+        view, records = self.view, self.state.robots
+        return {robot.name: place for robot in robots
+                if view.may_return(robot.name) and robot.name not in excluded
+                and (place := records[robot.name].parking) and place not in places.values()
+                and not view.site.is_in_area(view.site.places[place].node)}
 
     def _to_park(self, round_: Round, places: Dict[str, str],
                  early: List[str]) -> Tuple[List[Candidate], List[str]]:

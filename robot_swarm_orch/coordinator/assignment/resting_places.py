@@ -1,0 +1,97 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Gives each robot that has a charger or a parking place its intent (`coordinator/intents.py`).
+
+A charging robot makes way for others unless it is very low. Once back, it stays
+until it has gained twice what the absence cost. So a low robot gains charge however busy the site
+is, and holds up others only for as long as that takes.
+"""
+
+from typing import Collection, Mapping, Optional
+
+from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
+from robot_swarm_orch.coordinator.intents import Intent
+from robot_swarm_orch.coordinator.state import commands
+from robot_swarm_orch.site import PlaceKind
+
+_TO_SPARE = 0.1
+"""Waiting for another robot to charge may cost an emptier one this share of what it has."""
+
+
+def update_intents(forecast: Forecast, plan: ChargingPlan) -> None:
+    """Bring the intents in line with the state, and with the last plan for charging."""
+    view, state, is_dense = forecast.view, forecast.view.state, forecast.view.is_dense
+    kept = {forecast.node_at.get(record.parking, -1) for record in state.robots.values()}
+    charging = {}
+    for name, record in state.robots.items():
+        number = state.keeper.numbers[name]
+        intent = view.intents.pop(number, None)
+        if (node := _place_of(forecast, name, intent, kept)) is None:
+            continue
+        if intent is None or intent.node != node:
+            # A robot that frees a charger for a very low one is as urgent, until it has arrived.
+            successor = plan.leaving.get(name)
+            intent = Intent(node, is_urgent=bool(successor and _is_very_low(forecast, successor)))
+        intent.is_sent, intent.stays_below = record.open is not None, 0.0
+        intent.is_urgent &= intent.is_sent
+        intent.must_charge = node in forecast.charger_at and not forecast.is_full(name) and (
+            name in plan.busy or view.battery(name) < view.config.charge_enough)
+        if intent.must_charge:
+            charging[name] = intent
+        # On a dense site, a return to rest would only move other robots.
+        if intent.must_charge or intent.is_urgent or not is_dense:
+            view.intents[number] = intent
+    if not state.alarms:
+        _protect(forecast, charging)
+
+
+def _protect(forecast: Forecast, charging: Mapping[str, Intent]) -> None:
+    """Keep robots on working chargers, unless an emptier robot may be waiting to get past."""
+    view = forecast.view
+    emptiest = min((name for name, intent in charging.items()
+                    if intent.is_sent and view.node(name) != intent.node
+                    and view.is_working(name) and _is_very_low(forecast, name)),
+                   key=view.battery, default='')
+    for name, intent in charging.items():
+        intent.stays_below = _stays_below(forecast, name, intent)
+        intent.charge_rate, battery = forecast.charge_rate(name), view.battery(name)
+        intent.is_urgent = battery < min(intent.stays_below, view.config.charge_below)
+        if forecast.health.is_failing(name) or emptiest and view.battery(emptiest) < min(
+                battery, intent.stay_s(battery) * view.consumption(emptiest).rest / _TO_SPARE):
+            intent.stays_below = 0.0
+
+
+def _place_of(forecast: Forecast, name: str, intent: Optional[Intent],
+              kept: Collection[int]) -> Optional[int]:
+    """Return the node of the place that a robot was sent to, or of the charger it was found on."""
+    view, record = forecast.view, forecast.view.state.robots[name]
+    if record.order_id and not commands.is_diverted(view.state, name):
+        return None
+    place = view.site.places.get(record.parking)
+    if place is not None and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER):
+        return int(place.node)
+    if record.parking or record.open is not None:
+        return None
+    node = view.node(name) if intent is None else intent.node
+    return node if node in forecast.charger_at and node not in kept else None
+
+
+def _least(forecast: Forecast, name: str) -> float:
+    """Return the least charge with which a robot can make way, and keep half or its reserve."""
+    cost, reserve = forecast.making_way(name), float(forecast.view.config.battery_reserve)
+    return max(reserve, cost + min(cost, reserve))
+
+
+def _is_very_low(forecast: Forecast, name: str) -> bool:
+    view = forecast.view
+    return bool(view.battery(name) < min(_least(forecast, name), view.config.charge_below))
+
+
+def _stays_below(forecast: Forecast, name: str, intent: Intent) -> float:
+    config = forecast.view.config
+    # Orders need not wait for a robot that is no longer low; other idle robots do.
+    enough = config.charge_below if forecast.view.state.engaged else config.charge_enough
+    regained = min(intent.left_with, enough) + intent.lost
+    return float(min(max(_least(forecast, name), regained), config.charge_enough))

@@ -1,0 +1,65 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+What a robot without an order is to do: charge or rest at its place, or make way and then return.
+
+Dispatch and traffic control read the same intent, so that neither undoes the other's decision.
+
+* Dispatch gives a robot its place, and ends the intent with an order or another place
+  (`assignment/resting_places.py`). It also says with how much charge the robot may be moved.
+* Traffic control moves the robot away, and alone decides when it may return
+  (`right_of_way/returns.py`). Dispatch then sends the command.
+
+Nothing is replicated. A new leader finds the places in the fleet state, and takes a robot that
+is not at its place to be making way.
+"""
+
+from dataclasses import dataclass
+from enum import auto, Enum
+from typing import Dict
+
+from robot_swarm_orch.types import Report
+
+
+class Stage(Enum):
+    """Where a robot is in relation to its place."""
+
+    SETTLED = auto()     # at its place, or driving there
+    MAKING_WAY = auto()  # moved away, until the robots that needed the room have passed
+    MAY_RETURN = auto()
+
+
+@dataclass
+class Intent:
+    """
+    One robot's intent; charges are shares of a full battery.
+
+    Written by dispatch: `node` of its place; whether it `is_sent` there now, and `is_urgent` on
+    that drive; whether it `must_charge`; `stays_below`, the charge below which it is not moved
+    off; `charge_rate`, per second.
+    Written by traffic control: `stage`; `left_with`, its charge when it last began to make way;
+    `lost`, how much of that it has used before it was back.
+    """
+
+    node: int
+    is_sent: bool = False
+    is_urgent: bool = False
+    must_charge: bool = False
+    stays_below: float = 0.0
+    charge_rate: float = 1.0
+    stage: Stage = Stage.SETTLED
+    left_with: float = 0.0
+    lost: float = 0.0
+
+    def stay_s(self, battery: float) -> float:
+        """Return how long the robot has to charge before it can make way."""
+        return (self.stays_below - battery) / self.charge_rate if (
+            battery < self.stays_below) else 0.0
+
+    def pins(self, report: Report) -> bool:
+        """Return whether the robot is on its charger, and too low to make way."""
+        return report.battery < self.stays_below and report.held[-1:] == (self.node,)
+
+
+Intents = Dict[int, Intent]
+"""By the robot's number in the reservation table."""

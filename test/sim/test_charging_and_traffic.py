@@ -1,0 +1,94 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Robots that charge or rest where others have to pass: they make way, return, and gain charge."""
+
+from itertools import groupby
+from pathlib import Path
+
+import pytest
+from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
+import yaml
+
+pytestmark = pytest.mark.tier('commit')
+
+FOLDER = Path(__file__).with_name('charging_and_traffic')
+ROTATION = pytest.mark.tier('rotation')
+
+
+def scenario(name, **changes):
+    return {**yaml.safe_load((FOLDER / f'{name}.yaml').read_text()), **changes}
+
+
+def passed(document, robot='r1', full=False):
+    """Run a scenario that must pass; return a robot's (time, node, battery) of each second."""
+    run, track = Run(load_scenario(document)), []
+    fleet, index = run.fleet, run.fleet.world.index_of[robot]
+    run.every(1.0, lambda: track.append(
+        (fleet.now_s, fleet.nearest_place(robot), float(fleet.world.battery[index]))))
+    result = run.finish(full=full)
+    assert result.passed, result.summary()
+    return track
+
+
+def stays(track, place='charger'):
+    """Return the samples of each stay at a place."""
+    return [list(samples) for at, samples in groupby(track, lambda one: one[1]) if at == place]
+
+
+@pytest.mark.parametrize('name', sorted(path.stem for path in FOLDER.glob('*.yaml')))
+def test_orders_are_done_and_batteries_last(name):
+    passed(scenario(name))
+
+
+@pytest.mark.parametrize('name', ['charger_needed_to_pass',
+                                  pytest.param('two_low_robots', marks=ROTATION)])
+def test_orders_are_done_without_a_schedule(name):
+    passed(scenario(name, coordinator={'schedule_robots_max': 0}))
+
+
+@ROTATION
+@pytest.mark.parametrize('at_s', [10, 42])
+def test_a_new_leader_lets_a_robot_go_on_making_way(at_s):
+    passed(scenario('charger_needed_to_pass', coordinators=3, step_s=0.01,
+                    events=[{'at_s': at_s, 'kill': 'leader'}]))
+
+
+@ROTATION
+@pytest.mark.parametrize('name', ['charger_needed_to_pass', 'charger_in_one_robot_area'])
+def test_vda5050_vehicles_make_way_in_the_same_manner(name):
+    document = scenario(name)
+    passed({**document, 'robots': {robot: {**one, 'vda5050': True}
+                                   for robot, one in document['robots'].items()}})
+
+
+def with_one_order(**r1):
+    document = scenario('charger_in_one_robot_area', duration_s=120, expect=[])
+    return {**document, 'robots': {**document['robots'], 'r1': r1}, 'orders': [
+        *document['orders'][:1], {'kind': 'go', 'drop': 'park_2', 'robot': 'r2', 'after': ['a']}]}
+
+
+def test_a_charging_robot_leaves_just_in_time_and_returns():
+    """Order a takes 68 s without r1, which needs 20 s to get out of its way."""
+    document = with_one_order(at='charger', battery=0.28)
+    first, second = stays(passed(
+        {**document, 'expect': [{'order': 'a', 'state': 'done', 'by_s': 72}]}, full=True))
+    assert first[-1][0] > 20.0 and second[-1][0] > 119.0
+
+
+@ROTATION
+def test_a_low_robot_has_more_each_time_that_it_makes_way():
+    document = scenario('charger_in_one_robot_area', duration_s=700)
+    left_with = [stay[-1][2] for stay in stays(passed(document, full=True))]
+    assert len(left_with) > 2 and left_with == sorted(left_with)
+
+
+def test_a_parked_robot_returns_once_its_way_is_clear():
+    document = scenario('charger_on_one_way_loop', duration_s=75, expect=[])
+    document['site']['places'].update(charger=['charger', 'q'], park_2=['parking', 'b'])
+    document.update(robots={'r1': {'at': 'e'}, 'r2': {'at': 'park_1'}}, orders=[
+        {'kind': 'park', 'drop': 'park_2', 'robot': 'r1'},
+        {'kind': 'go', 'drop': 'east', 'robot': 'r2', 'at_s': 15},
+        {'kind': 'park', 'drop': 'park_1', 'robot': 'r2', 'at_s': 16}])
+    first, second = stays(passed(document, full=True), 'park_2')
+    assert first[-1][0] > 15.0 and second[-1][0] > 74.0
