@@ -10,10 +10,9 @@ time (`units.py`), as far as the policy and the shared filter (`grant_filter.py`
 """
 
 from math import dist
-from typing import Dict, List, Mapping, Optional, Tuple
+from typing import Dict, Iterable, List, Mapping, Optional, Protocol, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes
 from robot_swarm_orch.coordinator.containment import Containment
 from robot_swarm_orch.coordinator.right_of_way.advice import AdviceOutbox
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
@@ -57,6 +56,16 @@ _DISCOVERY_S = 1.0
 
 _ADVICE_PERIOD_S = 0.3
 """How often to look for robots without progress, and to repeat advice [s]."""
+
+
+class TravelTimes(Protocol):
+    """The estimates that traffic control shares with allocation."""
+
+    def least_s(self, goal: int, node: int) -> float:
+        """Return the travel time from a node to a goal [s]."""
+
+    def admit(self, goals: Iterable[int]) -> object:
+        """Prepare for questions about some goals."""
 
 
 class Traffic:
