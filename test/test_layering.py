@@ -69,7 +69,7 @@ ALLOWED = {
     'incidents': {'client', 'telemetry'},
     'capacity': {'routing'},
     'commissioning': {'edge', 'insight'},
-    'maps': {'edge', 'routing'},
+    'maps': {'capacity', 'edge', 'routing'},
     'perception': {'routing'},
     'coordinator': {'plugins', 'raft', 'routing'},
     'backups': {'bringup', 'coordinator', 'raft', 'security', 'telemetry'},

@@ -25,6 +25,7 @@ def rig(tmp_path_factory):
 def test_a_drawing_is_judged_as_it_is_and_a_good_one_is_described(rig):
     told = rig.call('POST', '/drafts/check', 'viewer', json={'site': HALL}).json()
     assert told['flaws'] == [] and told['facts'][0].startswith('tiny: ')
+    assert told['fleet']['text'].startswith('fleet size: ') and told['fleet']['nodes']
     broken = {**HALL, 'nodes': {**HALL['nodes'], 'far': [99, 99]}}
     flaw, = rig.call('POST', '/drafts/check', 'viewer', json={'site': broken}).json()['flaws']
     assert flaw['nodes'] == ['far'] and 'add edges' in flaw['text']

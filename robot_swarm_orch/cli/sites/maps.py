@@ -218,8 +218,8 @@ def _checked(options, found):
 
 
 def _check(options) -> int:
-    from robot_swarm_orch.routing.capacity.advice import (  # loads SciPy
-        capacity_lines, traffic_lines)
+    from robot_swarm_orch.maps.fleet_report import fleet_report  # these load SciPy
+    from robot_swarm_orch.routing.capacity.advice import capacity_lines, traffic_lines
     robots, options.robots = options.robots, options.robots if options.scenario else 0
     found = _found(options)
     try:
@@ -229,6 +229,8 @@ def _check(options) -> int:
         print(f'swarm: {error}', file=sys.stderr)
         return 1
     print('\n'.join((*report.facts(site), *capacity_lines(site), *traffic_lines(site, robots))))
+    if fleet := fleet_report(found.mapping, site, floors, robots):
+        print('\n  '.join((fleet.text, *fleet.advice)))
     print(report.passing(site))
     for text in (*found.remarks, *report.hints(site, ' (use --kind to define places)')):
         print(f'hint: {resolve_pages(text)}')

@@ -4,7 +4,7 @@
 Serves requests about site drafts, one JSON line each, on standard input and output.
 
     {"do": "read", "text"}                       {"site"}: a site file as a drawing, written out
-    {"do": "check", "site", "robots"}            {"flaws", "facts", "hints", "progress", ...}
+    {"do": "check", "site", "robots"}            {"flaws", "facts", "progress", "fleet", ...}
     {"do": "write", "site", "text", "renamed"}   {"text"}: the file with the drawing in it
     {"do": "plan", "now", "text", "robots"}      {"changes", "places"}: what a site file changes
     {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
@@ -30,12 +30,13 @@ import signal
 import sys
 from tempfile import TemporaryDirectory
 import traceback
-from typing import Callable, Dict, Iterator
+from typing import Callable, Dict, Iterator, Optional
 
 import psutil
 from robot_swarm_orch.about import WHERE_PAGES_ARE
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.maps import report
+from robot_swarm_orch.maps.building import Building
 from robot_swarm_orch.site import load_site, Site, written_out
 from robot_swarm_orch.site.changes import changes_between, in_words
 from robot_swarm_orch.site.drafts import judge
@@ -66,17 +67,28 @@ def read(asked: Answer) -> Iterator[Answer]:
 def check(asked: Answer) -> Iterator[Answer]:
     """Say all that is wrong with a drawing, or what is on it and what would help."""
     site, flaws = judge(asked['site'])
-    conflicts = []
+    conflicts, floors = [], {}
     if site and site.building:
         with _image_libraries():
             from robot_swarm_orch.gateway.site_editor.building import floors_of
             from robot_swarm_orch.maps.building_check import check_building
-            conflicts = check_building(site, floors_of(asked['site'], _maps(asked)))
+            floors = floors_of(asked['site'], _maps(asked))
+            conflicts = check_building(site, floors)
     yield {'flaws': [flaw._asdict() for flaw in flaws],
            'building': [conflict._asdict() for conflict in conflicts],
            'facts': report.facts(site) if site else [],
            'hints': report.hints(site) if site else [],
-           'progress': _progress(site, asked.get('robots', 0)) if site else None}
+           'progress': _progress(site, asked.get('robots', 0)) if site else None,
+           'fleet': _fleet(asked, site, floors) if site else None}
+
+
+def _fleet(asked: Answer, site: Site, floors: Building) -> Optional[Answer]:
+    """Return how many robots the site carries well, and where to add a parking place."""
+    if site.real_count > _PROGRESS_NODES_MAX:
+        return None
+    from robot_swarm_orch.maps.fleet_report import fleet_report  # loads SciPy
+    fleet = fleet_report(asked['site'], site, floors, asked.get('robots', 0))
+    return None if fleet is None else fleet._asdict()
 
 
 def _progress(site: Site, robots: int) -> Answer:

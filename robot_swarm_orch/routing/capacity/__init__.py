@@ -5,4 +5,5 @@ How many orders a site can carry with any number of robots, computed without a s
 
 Reading order: `demand.py` (the orders and robots that are assumed), `resources.py` (what an order
 costs each place and single lane), `bound.py` (lifts, doors and the bound), `advice.py` (words).
+`fleet_size.py` estimates from the bound how many robots are useful.
 """

@@ -9,7 +9,7 @@ a lift while it closes, travels and opens, and while one robot leaves and the ne
 door stays open for a convoy.
 """
 
-from typing import Any, Dict, List, Mapping, NamedTuple, Sequence, Tuple
+from typing import AbstractSet, Any, Dict, List, Mapping, NamedTuple, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -36,9 +36,15 @@ class Bound(NamedTuple):
 class Capacity:
     """The linear program of a site and some demands, of which there must be one."""
 
-    def __init__(self, site: Site, demands: Sequence[TypeDemand], timing: Timing = Timing()):
-        """Find the `resources`; a device's `busy_s` is a factor on the time of its passages."""
-        roadmap, self._site, self._types = Roadmap(site, demands, timing), site, len(demands)
+    def __init__(self, site: Site, demands: Sequence[TypeDemand], timing: Timing = Timing(),
+                 occupied: AbstractSet[int] = frozenset()):
+        """
+        Find the `resources`; a device's `busy_s` is a factor on the time of its passages.
+
+        occupied: dead ends that are not available as passing bays.
+        """
+        roadmap = Roadmap(site, demands, timing, occupied)
+        self._site, self._types = site, len(demands)
         # A door on a single lane is part of that lane.
         on_lanes = {node for lane in roadmap.bridges for node in lane}
         doors = [one for one in site.devices if not one.is_lift and on_lanes.isdisjoint(one.nodes)]

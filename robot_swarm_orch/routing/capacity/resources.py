@@ -15,7 +15,8 @@ Every time here is one that no robot can beat, so that the capacity is a true up
 from collections import defaultdict
 from dataclasses import dataclass
 from math import pi
-from typing import Any, Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple
+from typing import (
+    AbstractSet, Any, Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple)
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
@@ -63,11 +64,12 @@ class Roadmap:
     distance between two robots.
     """
 
-    def __init__(self, site: Site, demands: Sequence[TypeDemand], timing: Timing):
-        """Read the site once."""
+    def __init__(self, site: Site, demands: Sequence[TypeDemand], timing: Timing,
+                 occupied: AbstractSet[int] = frozenset()):
+        """Read the site once; occupied: nodes to leave out."""
         self.site, self._timing, self._robot = site, timing, timing.robot
         names = [demand.robots[0] for demand in demands]
-        barred = frozenset.intersection(*map(site.barred_to, names))
+        barred = frozenset.intersection(*map(site.barred_to, names)) | occupied
         self.arcs = [(a, b) for a in site.points for b in site.successors[a]
                      if a not in barred and b not in barred]
         lanes = segments_of(self.arcs)

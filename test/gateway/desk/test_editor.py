@@ -101,6 +101,15 @@ def test_the_progress_guarantee_follows_the_fleet_size(page, small):
     expect(progress).to_contain_text('or use at most 3 robots')
 
 
+def test_the_best_new_parking_place_is_named_and_shown(page, tmp_path):
+    path = tmp_path / 'small.yaml'
+    path.write_text(SMALL + 'places: {one: [station, a], two: [station, c], p: [parking, d]}\n')
+    with Hand(page, path):
+        expect(page.locator('#progress')).to_contain_text('Fleet size: the site carries about')
+        page.get_by_role('button', name='Show the parking place').click()
+        expect(page.locator('#card')).to_contain_text('Node b')
+
+
 def test_what_is_wrong_is_said_and_shown_and_undone(page, small):
     small.draw('Lane', (4, 4), (4, 6))
     page.keyboard.press('Escape')

@@ -12,8 +12,9 @@ import { only } from './choosing.js';
  *
  * @typedef {{text: string, nodes: string[]}} Flaw
  * @typedef {{robots: number, holds: boolean, text: string, advice: string[], nodes: string[]}} Progress
+ * @typedef {{robots: number, text: string, advice: string[], nodes: string[]}} FleetSize
  * @typedef {{flaws: Flaw[], facts: string[], hints: string[], progress?: Progress | null,
- *   building?: import('./roadmap.js').Finding[]}} Verdict
+ *   fleet?: FleetSize | null, building?: import('./roadmap.js').Finding[]}} Verdict
  */
 
 const SETTLE_MS = 150;
@@ -122,12 +123,20 @@ export class Checker {
     section.hidden = !progress;
     if (!progress) return;
     section.dataset.state = progress.holds ? 'good' : 'bad';
-    const show = () => this.lead({ text: '', nodes: this.verdict?.progress?.nodes ?? [] });
     this.fleet.placeholder = String(progress.robots);
     refill(byId('progress-verdict', HTMLElement), [
-      el('p', {}, progress.text[0].toUpperCase() + progress.text.slice(1)),
-      progress.advice.length > 0 && el('ul', {}, ...progress.advice.map((text) => el('li', {}, text))),
-      progress.nodes.length > 0 && el('button', { type: 'button', onclick: show }, 'Show where')]);
+      ...this.adviceOf('progress', 'Show where'), ...this.adviceOf('fleet', 'Show the parking place')]);
+  }
+
+  /** A part of the verdict, with a button that leads to its nodes. @param {'progress' | 'fleet'} part @param {string} label */
+  adviceOf(part, label) {
+    const found = this.verdict?.[part];
+    if (!found) return [];
+    const show = () => this.lead({ text: '', nodes: this.verdict?.[part]?.nodes ?? [] });
+    return [
+      el('p', {}, found.text[0].toUpperCase() + found.text.slice(1)),
+      found.advice.length > 0 && el('ul', {}, ...found.advice.map((text) => el('li', {}, text))),
+      found.nodes.length > 0 && el('button', { type: 'button', onclick: show }, label)];
   }
 
   /** Show where something is wrong, and choose it. @param {Flaw} flaw */
