@@ -106,6 +106,7 @@ class Upgrade:
         self.run.advance(1.0)  # it may get a snapshot, and with that another state
 
 
+@pytest.mark.tier('rotation', but='leader_first')
 @pytest.mark.parametrize('leader_last', [False, True], ids=['leader_first', 'leader_last'])
 def test_a_rolling_upgrade_stops_no_robot(old, tmp_path, monkeypatch, leader_last):
     upgrade = Upgrade(old, tmp_path, monkeypatch)
@@ -123,3 +124,6 @@ def test_a_rolling_upgrade_stops_no_robot(old, tmp_path, monkeypatch, leader_las
         assert fleet.replicas[name].state.has_reason_codes == (name == names[-1])
     upgrade.until(lambda: fleet.replicas[names[0]].state.done >= ROBOTS // 2)
     assert len(fleet.replicas) == 3 and not upgrade.stopped and not fleet.judges.violations()
+    for name in names[:2]:  # a loss of the quorum would have been seen
+        fleet.kill_replica(name)
+    upgrade.until(lambda: upgrade.stopped)
