@@ -137,7 +137,6 @@ def test_a_charger_that_is_kept_for_one_on_its_way_is_not_free():
     site = hall()
     away = [site.places[name].node for name in site.storage[:2]]
     plan = planned(site, [0.2, 0.2], away, [('r0', site.chargers[0])])
-    assert plan.to_charge['r0'] == site.chargers[0], 'it was moved away, and returns'
     assert plan.to_charge['r1'] != site.chargers[0]
     assert 'r0' in plan.busy
 

@@ -1,0 +1,89 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What dispatch writes into a robot's intent, and how it reads what traffic control writes."""
+
+from math import nan
+
+import pytest
+from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan, plan_charging
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.resting_places import update_intents
+from robot_swarm_orch.coordinator.intents import Stage
+from robot_swarm_orch.coordinator.state.records import OpenCommand
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import CommandKind
+from view_rig import View
+
+SITE = load_site({'name': 'hall', 'warehouse': {'columns': 4, 'blocks': 1, 'charger_every': 2}})
+CHARGER, OTHER = SITE.chargers[:2]
+THERE, AWAY, FAR = (SITE.places[name].node for name in (CHARGER, *SITE.storage[:2]))
+
+
+def updated(view, plan=None):
+    forecast = Forecast(view)
+    forecast.update()
+    update_intents(forecast, plan or ChargingPlan())
+    return forecast
+
+
+def is_pinned(view):
+    updated(view)
+    return view.intent('r0').pins(view.report('r0'))
+
+
+def send(view, robot, place):
+    record = view.state.robots[robot]
+    record.parking = place
+    record.open = OpenCommand('c', 1, CommandKind.PARK, SITE.places[place].node, place, '', 0)
+
+
+@pytest.mark.parametrize('battery, stays', [(0.05, True), (0.12, False), (nan, False)])
+def test_only_a_very_low_robot_refuses_to_leave_its_charger(battery, stays):
+    assert is_pinned(View(SITE, [THERE], [battery])) == stays
+
+
+@pytest.mark.parametrize('battery, stays', [(0.19, True), (0.21, True), (0.23, False)])
+def test_a_robot_that_is_back_stays_until_it_has_gained_twice_its_loss(battery, stays):
+    view = View(SITE, [THERE], [battery])
+    updated(view)
+    view.intent('r0').left_with, view.intent('r0').lost = 0.2, 0.02
+    assert is_pinned(view) == stays
+
+
+@pytest.mark.parametrize('other, stays', [(0.04, True), (0.005, False)])
+def test_it_makes_way_if_an_emptier_robot_cannot_afford_the_wait(other, stays):
+    view = View(SITE, [THERE, AWAY], [0.05, other])
+    send(view, 'r1', OTHER)
+    assert is_pinned(view) == stays
+
+
+def test_it_makes_way_on_a_charger_that_has_failed():
+    view = View(SITE, [THERE], [0.05])
+    for now_s, battery in enumerate((0.09, 0.05)):
+        view.batteries.chargers.receive(now_s, 'r0', CHARGER, battery)
+    assert not is_pinned(view)
+
+
+@pytest.mark.parametrize('parking', [CHARGER, ''])
+@pytest.mark.parametrize('stage', Stage)
+def test_a_robot_keeps_its_charger_and_is_sent_back_only_when_traffic_allows(stage, parking):
+    view = View(SITE, [THERE, FAR], [0.2, 0.15])
+    view.state.robots['r0'].parking = parking
+    updated(view)
+    view.put(0, AWAY, 0.2)
+    view.intent('r0').stage = stage
+    plan = plan_charging(updated(view), ['r0', 'r1'], {})
+    assert plan.to_charge.get('r0') == (CHARGER if stage is Stage.MAY_RETURN else None)
+    assert plan.to_charge['r1'] != CHARGER and 'r0' in plan.busy
+
+
+@pytest.mark.parametrize('successor, is_urgent', [(0.05, True), (0.25, False)])
+def test_freeing_a_charger_is_urgent_if_its_next_robot_is_very_low(successor, is_urgent):
+    view = View(SITE, [THERE, AWAY], [0.9, successor])
+    send(view, 'r0', SITE.parking[0])
+    updated(view, ChargingPlan(leaving={'r0': 'r1'}))
+    updated(view)
+    assert view.intent('r0').is_urgent == is_urgent
+    view.state.robots['r0'].open = None
+    updated(view)
+    assert not view.intent('r0').is_urgent
