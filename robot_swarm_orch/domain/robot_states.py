@@ -60,10 +60,11 @@ class State(NamedTuple):
     when: facts that must all hold. A value is compared for equality, a tuple lists alternatives,
     and `{'below': 0.2}` is an upper limit. The facts are the keys of `gateway.frames.facts_of`
     (`errors` matches if it contains the value) and of `FACTS` in `desk/pages/robot_state.js`.
-    group: the filter of `GROUPS` that counts it. tone: the color of its label.
+    group: the filter of `GROUPS` that counts it; `attention` counts the robots on the list of what
+    needs a person instead. tone: the color of its label.
     color: of the robot on the map, as '#rrggbb' or a name in `desk/palette.js`.
     legend: the name of that color in the legend.
-    severity: 1 or 2 (urgent) draws a ring around the robot and lists it as needing attention.
+    severity: 1 or 2 (urgent) draws a ring around the robot and lists it in a replay.
     marker: its label in RViz. alert: (title after the robot's name, what to do).
     """
 
@@ -134,7 +135,8 @@ STATES = (
     State({'is_paused': True}, 'Paused', 'held', 'warn'),
     State({'order_state': 'in_doubt'}, 'Load needs checking', 'attention', 'bad'),
     State({'incident': 'stray_load'}, 'Load without an order', 'attention', 'bad', severity=1),
-    State({'awaits_confirmation': True}, 'Waiting for confirmation', 'attention', 'warn'),
+    State({'awaits_confirmation': True}, 'Waiting for confirmation', 'attention', 'warn',
+          color='driving'),
     State({'is_stalled': True}, 'Stuck', 'attention', 'bad'),
     State({'is_drained': True}, 'Out of service after this order', 'out', 'warn'),
 

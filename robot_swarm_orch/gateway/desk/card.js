@@ -39,7 +39,7 @@ export function cardOf(desk) {
 
 /** The button for an order that waits for a person.
  * @param {Desk} desk @param {import('./orders.js').Order | undefined} order */
-export function confirmButton(desk, order) {
+function confirmButton(desk, order) {
   return order?.wait ? command('Confirm', () => desk.acts.confirm(order), { className: 'main' }) : null;
 }
 

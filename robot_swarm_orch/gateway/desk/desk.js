@@ -3,6 +3,7 @@
 
 import { Acts } from './acts.js';
 import { Alerts } from './alerts.js';
+import { Attention } from './attention.js';
 import { showBanners } from './banners.js';
 import { Building } from './building.js';
 import { Camera } from './camera.js';
@@ -25,6 +26,7 @@ import { Past } from './past.js';
 import { Pointer } from './pointer.js';
 import { Router } from './router.js';
 import { Search } from './search.js';
+import { Signals } from './signals.js';
 import { Simulation } from './simulation.js';
 import { Stock } from './stock.js';
 import { applyTheme, chooseOtherTheme, SYSTEM_DARK } from './theme.js';
@@ -79,6 +81,8 @@ export class Desk {
     this.page = null;
     this.whyAt = 0;
     this.alerts = new Alerts(this);
+    this.signals = new Signals(floor.plan.name, () => this.showAttention(), () => this.refresh());
+    this.attention = new Attention((rows) => this.signals.announce(rows));
     this.incidents = new Incidents(this);
     this.closures = new Closures(this);
     this.stock = new Stock(link);
@@ -153,6 +157,8 @@ export class Desk {
       this.viewAt = this.simulation.timeoutClock(now);
     } else if (type === 'alerts') {
       this.alerts.take(data);
+    } else if (type === 'attention') {
+      this.attention.take(data);
     } else if (type === 'simulation') {
       this.simulation.take(data);
     } else if (type === 'order') {
@@ -202,6 +208,16 @@ export class Desk {
     return true;
   }
 
+  /** Show the list of what needs a person, from any page. */
+  showAttention() {
+    this.past.leave();
+    this.showSide(null);
+    this.router.go();
+    this.choose(null);
+    [this.tab, this.lands] = ['now', 'list'];
+    byId('main', HTMLElement).dataset.listing = 'true';  // on a phone, the list gets the room of the map's controls
+  }
+
   /** Show a form beside the map, in place of any other. @param {SideForm | null} form */
   showSide(form) {
     this.side = form;
@@ -234,13 +250,8 @@ export class Desk {
   wire() {
     byId('alarm', HTMLButtonElement).addEventListener('click', () => this.acts.alarm([...this.floor.areas.keys()]));
     byId('stop', HTMLButtonElement).addEventListener('click', () => this.acts.stop());
-    byId('attention', HTMLButtonElement).addEventListener('click', () => {
-      this.past.leave();
-      this.showSide(null);
-      this.router.go();
-      this.choose(null);
-      [this.tab, this.lands] = ['now', 'list'];
-    });
+    byId('attention', HTMLButtonElement).addEventListener('click', () => this.showAttention());
+    byId('nav', HTMLElement).addEventListener('click', () => delete byId('main', HTMLElement).dataset.listing);
     const wide = matchMedia('(min-width: 60.01rem)');
     const fold = () => { byId('legend', HTMLDetailsElement).open = wide.matches; };
     wide.addEventListener('change', fold);
@@ -453,7 +464,8 @@ export class Desk {
     const key = JSON.stringify([choice, this.why, this.past.isPast, this.tab, this.fleet.changes, this.orders.changes,
       robot && [Math.round(robot.nowX), Math.round(robot.nowY), Math.round(2 * robot.speed)], view?.drained,
       view?.orders_waiting, view?.alarm, view?.emergency_stop, this.closures.changes, this.stock.changes,
-      this.alerts.changes, this.incidents.changes, this.obstacles.changes, Math.round(now / (robot ? 2 : 10))]);
+      this.alerts.changes, this.attention.changes, this.link.isOpen, this.incidents.changes, this.obstacles.changes,
+      Math.round(now / (robot ? 2 : 10))]);
     if (key === this.shown || document.querySelector('#card button:active, #list button:active')) return;
     this.shown = key;
     const card = byId('card', HTMLElement);

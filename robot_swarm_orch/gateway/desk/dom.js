@@ -67,10 +67,14 @@ export function ask(title, content, yes, { isDanger = false } = {}) {
   });
 }
 
+/** The `data-key` of the row that holds a node. @param {Node} node */
+const keyOf = (node) => (node instanceof Element ? node.closest('[data-key]')?.getAttribute('data-key') : undefined);
+
 /** Whether a node can become another by changing what is in it; a button never becomes one that
- * does something else. @param {Node} old @param {Node} fresh */
+ * does something else, nor a row with a `data-key` another row. @param {Node} old @param {Node} fresh */
 function isLike(old, fresh) {
   if (old instanceof SVGElement) return old.isEqualNode(fresh);
+  if (fresh instanceof HTMLElement && fresh.dataset.key && keyOf(old) !== fresh.dataset.key) return false;
   return old.nodeName === fresh.nodeName && (old.nodeName !== 'BUTTON' || old.textContent === fresh.textContent);
 }
 
@@ -101,6 +105,7 @@ function become(old, fresh) {
 export function refill(part, inside) {
   const active = document.activeElement;
   const stood = active instanceof HTMLButtonElement && part.contains(active) ? active : null;
+  const key = stood && keyOf(stood);
   const nodes = /** @type {Node[]} */ (inside.filter(Boolean));
   nodes.forEach((fresh, index) => {
     const old = part.childNodes[index];
@@ -110,7 +115,9 @@ export function refill(part, inside) {
   });
   while (part.childNodes.length > nodes.length) part.lastChild?.remove();
   if (stood && !stood.isConnected) {  // it moved, or is gone
-    [...part.querySelectorAll('button')].find((one) => one.textContent === stood.textContent)?.focus();
+    const same = [...part.querySelectorAll('button')].find(
+      (one) => one.textContent === stood.textContent && keyOf(one) === key);
+    (same ?? (key ? part : null))?.focus({ preventScroll: !same });
   }
 }
 

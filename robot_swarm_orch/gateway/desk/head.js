@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { byId, el, refill } from './dom.js';
-import { attentionCount } from './lists.js';
 
 /**
  * The status in the header, the counts above the map, and the number of new alerts.
@@ -58,11 +57,9 @@ export function showHead(desk, now) {
   document.body.dataset.stale = String(!desk.link.isOpen && desk.lostAt > 0);
   refill(byId('counts', HTMLUListElement), counted(desk).map(
     ([count, word]) => el('li', {}, el('b', {}, count), ` ${word}`)));
-  if (!desk.past.isPast) {
-    const [attention, needed] = [byId('attention', HTMLButtonElement), attentionCount(desk)];
-    attention.hidden = !needed;
-    refill(attention, [new Text(`${needed} ${needed === 1 ? 'needs' : 'need'} a person`)]);
-  }
+  const [attention, needed] = [byId('attention', HTMLButtonElement), desk.attention.rows.length];
+  attention.hidden = !needed;
+  refill(attention, [new Text(`${needed} ${needed === 1 ? 'needs' : 'need'} a person`)]);
   const link = document.getElementById('nav-alerts');
   const badge = link && (link.querySelector('b') ?? link.appendChild(el('b', { className: 'badge' })));
   const fresh = String(desk.alerts.unacknowledged.length || '');

@@ -14,8 +14,6 @@ import { Poll } from './poll.js';
  */
 
 const PERIOD_MS = 1500;
-/** The reasons of an order that another robot holds up. */
-const HELD_UP = ['place_obstructed', 'robot_in_the_way', 'order_is_stuck'];
 
 export class Incidents {
   /** @param {import('./desk.js').Desk} desk */
@@ -51,12 +49,6 @@ export class Incidents {
     // An order that has a robot again is not held up by the load that it missed.
     return id && !robot ? this.of([...this.byRobot.values()].find(
       (one) => one.kind === 'stock_difference' && one.order_id === id)?.robot) : undefined;
-  }
-
-  /** The incident that a reason blames, or one nested in it. @param {any} reason @returns {Incident | undefined} */
-  behind(reason) {
-    return (HELD_UP.includes(reason?.code) && this.of(reason.arguments?.robot))
-      || Object.values(reason?.arguments ?? {}).map((part) => this.behind(part)).find(Boolean);
   }
 
   /** Whether a robot has left the floor. @param {string} robot */

@@ -13,7 +13,7 @@ const [WORKING, ...OTHERS] = STATES.filter(({ legend }) => legend).reverse().map
 const ENTRIES = [
   WORKING, ['Loaded', 'loaded', 'driving'], ...OTHERS, ['Fault', 'ring', 'severe'],
   ['Warning', 'dashed-ring', 'warning'], ['Reserved route', 'route', 'driving'], ['Requested', 'dotted', 'driving'],
-  ['Route of the selected robot', 'line', 'ink'], ['Station', 'place', 'station'], ['Charger', 'place', 'charger'],
+  ['Planned', 'line', 'ink'], ['Station', 'place', 'station'], ['Charger', 'place', 'charger'],
   ['Parking', 'place', 'parking'], ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'],
   ['Closed or blocked', 'band', 'blocked'], ['Paused', 'band', 'warning'], ['Obstacle', 'triangle', 'warning'],
   ['Tracked vehicle', 'area', 'manual'],

@@ -160,7 +160,7 @@ export class Link extends EventTarget {
     this.socket?.close();
     const address = new URL('ws', ROOT);
     address.protocol = address.protocol.replace('http', 'ws');
-    address.searchParams.set('topics', 'orders,fleet,frames,simulation,alerts,site');
+    address.searchParams.set('topics', 'orders,fleet,frames,simulation,alerts,attention,site');
     if (this.after) address.searchParams.set('after', this.after);
     const proof = this.token ? `bearer.${this.token}` : this.csrf && `csrf.${this.csrf}`;
     const socket = new WebSocket(address, proof ? ['swarm.v1', proof] : ['swarm.v1']);

@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { confirmButton } from './card.js';
+import { attentionView } from './attention_list.js';
 import { reported } from './card_parts.js';
 import { button, el, lasting } from './dom.js';
 import { titleOf } from './obstacles.js';
@@ -37,64 +37,32 @@ function table(titles, items, rowOf, caption, none) {
  * @param {...(Node | string | null | false)} words @returns {Row} */
 const row = (name, act, severity, ...words) => ({ name, act, severity, cells: [words] });
 
-/** What concerns the whole fleet. @param {Desk} desk @returns {Row[]} */
-function ofFleet(desk) {
-  const { alerts, past, shownView: view } = desk;
-  const open = () => (past.isPast ? desk.choose({ area: '*' }) : desk.router.go('alerts'));
-  const active = past.isPast ? [] : alerts.active;
-  const waiting = view?.orders_waiting ?? 0;
+/** The stops, alarms and robot faults of the moment that is replayed. @param {Desk} desk @returns {Row[]} */
+function ofPast(desk) {
+  const { fleet, shownView: view } = desk;
+  const open = () => desk.choose({ area: '*' });
   return [
     ...view?.alarm ? [row('Alarm', open, 2, view.alarm)] : [],
-    ...isAllStopped(desk) ? [row('The fleet', open, 2, 'Emergency stop')] : [],
-    ...active.filter(({ kind }) => ['no_quorum', 'coordinator_offline', 'internal_error'].includes(kind)).map(
-      ({ title, severity }) => row('Control', open, severity === 'critical' ? 2 : 1, title)),
-    ...view?.queue_bound && waiting >= view.queue_bound ? [row('Orders', () => {
-      desk.tab = 'orders';
-      desk.refresh();
-    }, 2, `Queue full: ${waiting} waiting, new orders are rejected`)] : [],
-    ...active.filter(({ kind, robot }) => kind === 'stall' && !robot).map(
-      (alert) => row('Obstacle', open, 1, `${alert.title}. ${alerts.action(alert)}`)),
-    ...active.filter(({ kind, robot }) => kind === 'stall' && robot).map((alert) => row(
-      alert.robot ?? '', () => desk.chooseByName(alert.robot), 2,
-      `Stuck because ${alert.operator_cause}. ${alerts.action(alert)}`))];
+    ...view?.emergency_stop ? [row('The fleet', open, 2, 'Emergency stop')] : [],
+    ...fleet.robots.filter(({ facts }) => !(view?.emergency_stop && facts.is_heard && facts.limited_by === 'emergency'))
+      .map((robot) => row(
+        robot.name, () => desk.choose({ robot: robot.name }), severityOf(desk, robot), stateOf(desk, robot).label))
+      .filter(({ severity }) => severity).sort((one, two) => (two.severity ?? 0) - (one.severity ?? 0))];
 }
 
-/** @param {Desk} desk */
-function isAllStopped({ alerts, past, shownView }) {
-  return shownView?.emergency_stop || (!past.isPast && alerts.of('stop').some((alert) => !alert.robot));
+/** Robots that people have taken off the lanes or must only switch on. @param {Desk} desk @returns {Row[]} */
+function ofSetAside(desk) {
+  const { attention, incidents } = desk;
+  return [...incidents.byRobot.values()].filter((one) => !one.needs_person && !attention.robots.has(one.robot)).map(
+    (one) => row(one.robot, () => desk.chooseByName(one.robot), 0, one.text, ' ', incidents.button(one)));
 }
 
-/** Robots that need recovery. @param {Desk} desk @returns {Row[]} */
-function ofIncidents(desk) {
-  const { incidents, past } = desk;
-  return (past.isPast ? [] : [...incidents.byRobot.values()]).map((one) => row(
-    one.robot, () => desk.chooseByName(one.kind === 'stock_difference' ? one.at : one.robot),
-    one.needs_person ? 2 : 0, one.text, ' ', incidents.button(one)));
-}
-
-/** Other robots with a problem of their own. @param {Desk} desk @returns {Row[]} */
-function ofRobots(desk) {
-  const shared = [...isAllStopped(desk) ? ['emergency'] : [],
-    ...!desk.past.isPast && desk.alerts.of('no_quorum').length ? ['lease'] : []];
-  return desk.fleet.robots.flatMap((robot) => {
-    const severity = desk.incidents.of(robot.name) ? 0 : severityOf(desk, robot);
-    return severity && !(robot.facts.is_heard && shared.includes(robot.facts.limited_by))
-      ? [row(robot.name, () => desk.choose({ robot: robot.name }), severity, stateOf(desk, robot).label)] : [];
-  }).sort((one, two) => (two.severity ?? 0) - (one.severity ?? 0));
-}
-
-/** Orders that are late or wait for a person. @param {Desk} desk @returns {Row[]} */
-function ofOrders(desk) {
-  const live = desk.past.isPast ? [] : [...desk.orders.live.values()];
-  const late = live.filter((order) => order.missed_deadline);
-  const pick = (/** @type {string} */ order) => () => desk.choose({ order });
-  return [
-    ...live.filter((order) => order.wait).map((order) => row(
-      order.order_id, pick(order.order_id), 1, `${order.robot} is ${order.operator_reason} `,
-      confirmButton(desk, order))),
-    ...late.length > 5 ? [row('Late orders', () => desk.router.go('orders', '~late'), 1, `${late.length} are late`)]
-      : late.map((order) => row(
-        order.order_id, pick(order.order_id), 1, `${lasting(lateness(order, desk.fleetTime))} late`))];
+/** @param {Desk} desk @returns {Row[]} */
+function ofLateOrders(desk) {
+  const late = [...desk.orders.live.values()].filter((order) => order.missed_deadline);
+  return late.length > 5 ? [row('Late orders', () => desk.router.go('orders', '~late'), 0, `${late.length} are late`)]
+    : late.map((order) => row(order.order_id, () => desk.choose({ order: order.order_id }), 0,
+      `${lasting(lateness(order, desk.fleetTime))} late`));
 }
 
 /** What people have paused, closed or taken out of service. @param {Desk} desk @returns {Row[]} */
@@ -123,23 +91,16 @@ function ofObstacles({ obstacles }) {
       el('small', {}, `Last seen ${lasting(one.age_s)} ago by ${one.robot}`), obstacles.clearButton(one)));
 }
 
-/** What is wrong now, the most urgent first. @param {Desk} desk */
-function problems(desk) {
-  return [...ofIncidents(desk), ...ofFleet(desk), ...ofRobots(desk), ...ofOrders(desk)].sort(
-    (one, two) => (two.severity ?? 0) - (one.severity ?? 0));
-}
-
-/** How many items of the list Now need a person. @param {Desk} desk */
-export function attentionCount(desk) {
-  return problems(desk).filter(({ severity }) => severity).length;
-}
-
 /** @type {Record<string, (desk: Desk) => (Node | false)[]>} */
 export const LISTS = {
   now(desk) {
-    return table(['Item', 'Problem'], [...problems(desk), ...ofClosures(desk), ...ofObstacles(desk)],
-      (one) => one, 'Items that need attention',
-      desk.past.isPast ? 'No robot fault is recorded for this time.' : 'Nothing needs attention.');
+    if (desk.past.isPast) {
+      return table(['Item', 'State'], [...ofPast(desk), ...ofClosures(desk)], (one) => one,
+        'Faults and closures at this time', 'No robot fault is recorded for this time.');
+    }
+    const notes = [...ofLateOrders(desk), ...ofSetAside(desk), ...ofClosures(desk), ...ofObstacles(desk)];
+    return [attentionView(desk), desk.signals.view(), ...!notes.length ? []
+      : table(['For information', 'State'], notes, (one) => one, 'Late orders, closures and obstacles', '')];
   },
 
   robots(desk) {

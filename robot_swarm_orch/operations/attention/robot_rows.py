@@ -123,7 +123,8 @@ def _with_incident(picture: Picture, incident: OpenIncident, own: Optional[Row])
         row = replace(_about(name, RECOVERY, f'{kind} {name}', _TITLES.get(kind, 'needs recovery'),
                              '', 'Check on site, and record what you find.'), code=kind)
     orders = (incident.order_id,) * bool(incident.order_id and row.kind == STOCK_DIFFERENCE)
-    return replace(row, text=incident.text, place=place, orders=orders, order_count=len(orders),
+    text = incident.text.removeprefix(f'{name}: ')  # the id of a stock difference
+    return replace(row, text=text, place=place, orders=orders, order_count=len(orders),
                    remedies=(remedies.recover(name, f'Recover {name}' if row.robots
                                               else 'Correct the stock'),))
 

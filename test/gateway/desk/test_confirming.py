@@ -16,7 +16,7 @@ def test_a_wait_is_confirmed_from_the_list(page):
         order_id = page.evaluate("""async () => (await desk.acts.order({
             kind: 'go', drop: 'parking_001', confirm: { prompt: '<b>Take it</b>' } })).order_id""")
         expect(page.locator('#list')).to_contain_text('<b>Take it</b>', timeout=60_000)
-        page.locator('#list').get_by_role('button', name='Confirm').click()
+        page.locator('#list').get_by_role('button', name='Confirm', exact=True).click()
         expect(page.locator('#list')).not_to_contain_text('Take it')
         choose(page, order_id)
         expect(page.locator('#card')).to_contain_text('Done: confirmed')

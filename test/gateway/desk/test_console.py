@@ -179,15 +179,15 @@ def test_the_block_tool_closes_an_aisle_and_blocked_lanes_show_their_reason(desk
     post(desk, '/ways/unblock', {'nodes': desk.evaluate('desk.view.blocked_nodes')})
 
 
-def test_a_robot_out_of_service_shows_its_reason_and_is_counted_during_a_stop(desk):
+def test_a_robot_out_of_service_shows_its_reason_and_is_counted_during_its_stop(desk):
     post(desk, '/robots/r002/drain', {'reason': 'wheel squeaks'})
     expect(desk.locator('#list tr', has_text='Out of service by local')).to_contain_text('squeaks')
-    post(desk, '/emergency-stop')
+    post(desk, '/emergency-stop', {'robot': 'r002'})
     desk.locator('#nav-robots').click()
     tiles = desk.locator('#page-robots .choices')
-    expect(tiles).to_contain_text('2 Need attention')
+    expect(tiles).to_contain_text('1 Need attention')
     assert '1 Out of service' in tiles.text_content()
-    post(desk, '/emergency-stop/release')
+    post(desk, '/emergency-stop/release', {'robot': 'r002'})
     post(desk, '/robots/r002/undrain')
 
 

@@ -34,7 +34,7 @@ def test_the_pause_button_stops_time_and_nothing_times_out_meanwhile(page):
         assert served.do(served.fleet.clock) == paused_s
         assert page.locator('#leader').get_attribute('data-state') == 'good'
         assert page.locator('#banners').inner_text() == ''
-        assert page.locator('#list').inner_text() == 'Nothing needs attention.'
+        expect(page.locator('#needs')).to_have_text('Nothing needs attention.')
 
         page.reload()
         expect(page.get_by_text('Simulation paused')).to_be_visible()

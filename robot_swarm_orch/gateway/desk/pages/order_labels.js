@@ -62,14 +62,9 @@ export function stateLabel(desk, order) {
 }
 
 /** @param {Desk} desk @param {Order} order */
-export function needsPerson(desk, order) {
-  return !ENDED.has(order.state) && Boolean(order.wait || order.state === 'in_doubt' || desk.incidents.ofOrder(order)
-    || desk.incidents.behind({ code: order.reason_code, arguments: order.reason_arguments }));
-}
-
-/** @param {Desk} desk @param {Order} order */
 export function statePill(desk, order) {
-  const state = needsPerson(desk, order) ? 'warn' : { done: 'good', failed: 'bad', refused: 'bad' }[order.state];
+  const state = { done: 'good', failed: 'bad', refused: 'bad' }[order.state]
+    ?? (desk.attention.orders.has(order.order_id) ? 'warn' : null);
   const isActive = !ENDED.has(order.state) && order.state !== 'accepted';
   return el('span', { className: 'pill', 'data-state': state ?? (isActive ? 'active' : null) },
     stateLabel(desk, order));

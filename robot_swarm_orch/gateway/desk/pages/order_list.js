@@ -7,7 +7,7 @@ import { ENDED } from '../orders.js';
 import { counted } from '../wording.js';
 import { cancelOrders, changeDeadline, changePriority, exportOrders } from './order_actions.js';
 import {
-  duration, lateness, needsPerson, orderLink, priorityLabel, routeOf, sentence, SHORT_KINDS, stateLabel,
+  duration, lateness, orderLink, priorityLabel, routeOf, sentence, SHORT_KINDS, stateLabel,
   statePill, taskOf, when,
 } from './order_labels.js';
 import { Table } from './table.js';
@@ -28,7 +28,7 @@ const FILTERS = {
   waiting: { title: 'Waiting', empty: 'No order is waiting.', test: (order) => order.state === 'accepted' },
   active: { title: 'In progress', empty: 'No order is in progress.', test: (order) => order.state !== 'accepted' },
   attention: { title: 'Needs a person', empty: 'No order needs a person.',
-    test: (order, _, desk) => needsPerson(desk, order) },
+    test: (order, _, desk) => desk.attention.orders.has(order.order_id) },
   ended: { title: 'Ended', empty: 'No order has ended yet.' },
 };
 const ENDED_QUERY = '/orders?limit=500&order=newest&state=done&state=failed&state=cancelled';
@@ -58,7 +58,7 @@ export class OrderList {
     this.table = new Table({
       caption: 'orders', columns: this.columns(), key: (order) => order.order_id, sortBy: 'Submitted',
       isDescending: true, onSelect: (orders) => this.showSelection(orders),
-      state: (order) => (lateness(order, this.now) > 0 ? 'bad' : needsPerson(desk, order) && 'warn'),
+      state: (order) => (lateness(order, this.now) > 0 ? 'bad' : desk.attention.orders.has(order.order_id) && 'warn'),
       tools: [this.bulk, el('div', { className: 'toolbar exports' },
         exporting('Export Excel', 'xlsx'), exporting('Export CSV', 'csv'))] });
     this.element = el('div', { className: 'order-list' }, this.filters, this.table.element, this.status);
@@ -102,7 +102,7 @@ export class OrderList {
     }
     table.first = 0;
     table.options.empty = FILTERS[this.filter].empty;
-    if (this.filter === 'ended') this.readEnded('');
+    if (['ended', 'attention'].includes(this.filter)) this.readEnded('');  // failed orders may need a person
     this.update();
   }
 
@@ -122,28 +122,34 @@ export class OrderList {
   }
 
   update() {
-    const { orders, fleetTime: now } = this.desk;
-    const key = `${this.filter} ${orders.changes} ${orders.isComplete} ${Math.floor(now / CLOCK_STEP_MS)}`;
+    const { attention, orders, fleetTime: now } = this.desk;
+    const key = String([this.filter, orders.changes, orders.isComplete, attention.changes,
+      Math.floor(now / CLOCK_STEP_MS)]);
     if (key === this.shown) return;
     this.shown = key;
     this.now = now;
     const open = [...orders.live.values()];
+    const needy = attention.orders.size + attention.unnamedOrders;
     let rows = open;
     refill(this.filters, Object.entries(FILTERS).map(([name, { title, test }]) => {
       const passing = test && open.filter((order) => test(order, now, this.desk));
       if (passing && name === this.filter) rows = passing;
+      const count = name === 'attention' ? needy : passing?.length;
       return el('a', { href: `#/orders/~${name}`, 'aria-current': name === this.filter ? 'true' : null,
-        'data-state': passing?.length ? { late: 'bad', attention: 'warn' }[name] : null },
-      title, passing && ' ', passing && el('b', {}, passing.length.toLocaleString()));
+        'data-state': count ? { late: 'bad', attention: 'warn' }[name] : null },
+      title, passing && ' ', passing && el('b', {}, count?.toLocaleString()));
     }));
-    if (this.filter === 'ended') {
+    if (['ended', 'attention'].includes(this.filter)) {
       for (const order of orders.ended) if (!this.ended.has(order.order_id)) this.ended.set(order.order_id, order);
-      rows = [...this.ended.values()];
+      rows = this.filter === 'ended' ? [...this.ended.values()]
+        : [...rows, ...[...this.ended.values()].filter((order) => attention.orders.has(order.order_id))];
     }
     this.table.setRows(rows);
     refill(this.status, this.filter === 'ended' ? [
       Boolean(this.endedNext) && button('Load older orders', () => this.readEnded(this.endedNext))]
-      : [!orders.isComplete && el('span', {}, 'Loading orders: the list may be incomplete …')]);
+      : [!orders.isComplete && el('span', {}, 'Loading orders: the list may be incomplete …'),
+        this.filter === 'attention' && needy > rows.length && el('span', {},
+          `${needy - rows.length} more are not shown. The list beside the map groups them by cause.`)]);
   }
 
   /** @param {Order[]} selected */

@@ -96,7 +96,7 @@ class RecoveryForm {
     this.texts = el('div', { 'aria-live': 'polite' });
     this.fields = el('div');
     this.foot = el('div', { className: 'foot' });
-    const title = `${desk.incidents.of(robot)?.kind === 'stock_difference' ? 'Resolve' : 'Recover'} ${robot}`;
+    const title = desk.incidents.of(robot)?.kind === 'stock_difference' ? 'Correct the stock' : `Recover ${robot}`;
     this.heading = el('h2', { tabIndex: -1 }, title);
     this.element = el('form', { id: 'recovery', 'aria-label': title,
       onsubmit: (/** @type {Event} */ event) => {
@@ -256,7 +256,7 @@ export function openRecovery(desk, robot) {
   else desk.choose({ robot });
   desk.showSide(form);
   form.update();
-  if (!at) return;
+  if (!at || (!desk.camera.isTouched && desk.camera.scale >= 2 * SCALE)) return;  // a small site is in view already
   desk.camera.isTouched = true;  // or it would fit the site when the form changes the size of the map
   desk.camera.go(at[0], at[1], Math.max(desk.camera.scale, SCALE));
 }

@@ -31,7 +31,7 @@ export function mount(root, desk) {
   /** @type {Table<Row>} */
   const table = new Table({
     caption: 'robots', key: ({ robot }) => robot.name, sortBy: 'Robot', pageSize: 100,
-    state: ({ state }) => state.group === 'attention' && (state.tone === 'bad' ? 'bad' : 'warn'),
+    state: ({ robot, state }) => desk.attention.robots.has(robot.name) && (state.tone === 'bad' ? 'bad' : 'warn'),
     columns: [
       { title: 'Robot', value: ({ robot }) => robot.name,
         cell: ({ robot }) => el('a', { href: `#/robots/${robot.name}` }, robot.name) },
@@ -76,8 +76,9 @@ export function mount(root, desk) {
     const rows = desk.present.robots.map(
       (robot) => ({ robot, state: stateOf(desk, robot, false), place: placeOf(desk, robot),
         order: orderOf(desk, robot.name)?.order_id ?? '' }));
-    const among = (/** @type {string} */ group) => rows.filter(({ robot, state }) => !group || state.group === group
-      || (group === 'out' && isOutOfService(desk, robot)));
+    const among = (/** @type {string} */ group) => rows.filter(({ robot, state }) => (group === 'attention'
+      ? desk.attention.robots.has(robot.name)
+      : !group || state.group === group || (group === 'out' && isOutOfService(desk, robot))));
     refill(tiles, Object.entries({ '': 'All robots', ...GROUPS }).map(([group, words]) => {
       const tile = button('', () => {
         chosen = group;
