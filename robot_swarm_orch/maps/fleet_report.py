@@ -28,13 +28,16 @@ def fleet_report(mapping: Document, site: Site, building: Building,
     size = estimate_fleet_size(site)
     if size is None:
         return None
-    text = (f'fleet size: the site carries about {counted(size.robots, "robot")} well: '
-            f'{size.working} at work, and {len(size.resting)} on parking places or chargers')
+    resting = size.robots - size.working
+    text = f'fleet size: the site carries about {counted(size.robots, "robot")} well: ' + (
+        f'{size.working} at work, and {resting} on parking places or chargers' if resting
+        else 'all at work')
     advice = []
     if robots > size.robots:
-        advice.append(f"{robots} robots are in each other's way, and probably slower than "
-                      f'{size.robots}: use fewer, or add '
-                      f'{counted(robots - size.robots, "parking place")}')
+        more = ('lanes' if size.lanes_hold is not None and robots > size.lanes_hold
+                else counted(robots - size.robots, 'parking place'))
+        advice.append(f"with orders for all, {robots} robots are in each other's way, and "
+                      f'probably slower than {size.robots}: use fewer, or add {more}')
     parking = best_parking(mapping, site, building, size)
     if parking is not None:
         advice.append(f'one more parking place would help most at {coordinates(parking.at)}, on a '

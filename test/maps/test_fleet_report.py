@@ -61,6 +61,13 @@ def test_a_parking_place_on_the_route_does_not_count():
     assert estimate_fleet_size(site).robots == 5
 
 
+def test_where_all_robots_drive_the_lanes_are_the_limit_and_not_the_parking_places():
+    """Simulated, 17 robots do 690 orders per hour here, 24 do 420, and 46 do 120."""
+    mapping = {'warehouse': {'columns': 4, 'blocks': 1, 'block_cells': 4}}
+    report = fleet_report(mapping, load_site(mapping), {}, 24)
+    assert 14 <= report.robots <= 20 and report.advice[0].endswith('use fewer, or add lanes')
+
+
 def test_a_site_without_orders_gets_no_estimate():
     mapping = {**LANE, 'places': {'west': ['station', 'a']}}
     assert fleet_report(mapping, load_site(mapping), {}) is None

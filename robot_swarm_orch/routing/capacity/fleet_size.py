@@ -5,9 +5,11 @@ Estimates how many robots a site carries well: those that can work at once, and 
 
 By Little's law, the robots at work number (orders per second) x (duration of an order). The rate
 is the bottleneck bound without convoys, and with a robot on every parking place and charger. The
-duration is that of a robot alone. Robots also need gaps between them, so only a share of the nodes
-on their routes can hold one. Every further robot needs a place off these routes, or it has to make
-way again and again.
+duration is that of a robot alone. Each further robot needs a place off the routes, or it has to
+make way again and again.
+
+Dispatch leaves robots on those places only while orders wait for dead ends. On other sites, all
+robots drive whenever there are enough orders, and jam beyond some density on the routes.
 """
 
 from math import ceil
@@ -17,30 +19,30 @@ import numpy as np
 from robot_swarm_orch.routing.capacity.bound import Capacity
 from robot_swarm_orch.routing.capacity.demand import demands_of, TypeDemand
 from robot_swarm_orch.routing.capacity.resources import Array, Timing
+from robot_swarm_orch.routing.single_lanes import SingleLanes
 from robot_swarm_orch.site import Site
 from scipy import sparse
 from scipy.sparse.csgraph import dijkstra
 
-_OCCUPIED_SHARE = 0.4  # of the nodes on routes
-_STOP_S = 4.0          # to brake, turn and accelerate at a place
-_STARTS_MAX = 16       # routes are searched from so many places, evenly spread
+# The robots that the routes hold without a jam; fitted to the runs in docs/how_to/throughput.md.
+_DRIVING_MIN, _DRIVING_PER_NODE = 4, 0.2
+_STOP_S = 4.0     # to brake, turn and accelerate at a place
+_STARTS_MAX = 16  # routes are searched from so many places, evenly spread
 
 
 class FleetSize(NamedTuple):
     """
-    The robots that can work at once, and the nodes on which others rest out of their way.
+    The largest fleet that is hardly slower than any smaller one, and how many of it can work.
 
-    traffic: for each node, how often an order passes it on average.
+    resting: the parking places and chargers off the routes. traffic: for each node, how often an
+    order passes it on average. lanes_hold: the most robots, however many such places there are.
     """
 
+    robots: int
     working: int
     resting: Tuple[int, ...]
     traffic: Array
-
-    @property
-    def robots(self) -> int:
-        """Return the largest fleet that is hardly slower than any smaller one."""
-        return self.working + len(self.resting)
+    lanes_hold: Optional[int]
 
 
 def estimate_fleet_size(site: Site, timing: Timing = Timing()) -> Optional[FleetSize]:
@@ -56,9 +58,20 @@ def estimate_fleet_size(site: Site, timing: Timing = Timing()) -> Optional[Fleet
     capacity = Capacity(site, demands, timing, resting.intersection(site.stubs))
     per_hour = capacity.bound({index: one.singly_s for index, one in enumerate(capacity.resources)
                                if one.singly_s is not None}).per_hour
-    working = int(min(per_hour / 3600.0 * float(np.mean(orders_s)),
-                      _OCCUPIED_SHARE * np.count_nonzero(traffic)))
-    return FleetSize(max(1, working), tuple(sorted(resting)), traffic)
+    busy = max(1, int(per_hour / 3600.0 * float(np.mean(orders_s))))
+    nodes = int(np.count_nonzero(traffic))
+    driving = max(1, min(nodes // 2 + 1, _DRIVING_MIN + int(_DRIVING_PER_NODE * nodes)))
+    if busy < driving and _waits_for_dead_ends(site, demands):
+        return FleetSize(busy + len(resting), busy, tuple(sorted(resting)), traffic, None)
+    return FleetSize(min(busy + len(resting), driving), min(busy, driving),
+                     tuple(sorted(resting)), traffic, driving)
+
+
+def _waits_for_dead_ends(site: Site, demands: Sequence[TypeDemand]) -> bool:
+    """Return whether each order has a place in a dead end."""
+    dead_ends = set(SingleLanes(site).dead_ends)
+    return all(dead_ends.issuperset(site.nodes_of(one.picks))
+               or dead_ends.issuperset(site.nodes_of(one.drops)) for one in demands)
 
 
 def lane_times_s(site: Site, timing: Timing = Timing()) -> Any:
