@@ -94,6 +94,7 @@ _CORRECT_IT = ('cancel the order if it still waits and order the load from where
                'cancel the order if it still waits, or correct the stock')
 _CHECK_IT = ('check the place; {swarm:recover} lists the open stock differences',
              'check the place, and correct the stock')
+_IN_THE_WAY = '{load} at {place} is in the way'
 _EMPTY_IT = ('empty the place, or mark it as empty with {swarm:vacate PLACE}',
              'empty the place, or mark it as empty')
 
@@ -319,6 +320,17 @@ class OrderReason(Bar):
     BURIED_UNTIL = Need(NOBODY, INFO, '{place} is behind {loads}; order {order:s} goes first')
     BURIED = Need(PERSON, WARNING, '{place} is behind {loads}, which no order can remove now', '',
                   'order the loads in front to another place')
+    DIG_PLANNED = Need(NOBODY, INFO, _IN_THE_WAY + '; the fleet will move it to a free place')
+    DIG_AWAITED = Need(NOBODY, INFO, _IN_THE_WAY + '; order {order:s} goes first')
+    DIG_NO_PLACE = Need(PERSON, WARNING, _IN_THE_WAY + ', and there is no free place to move it '
+                        'to', '', 'free a storage place, or order that load to a station')
+    DIG_NO_ROBOT = Need(PERSON, WARNING, _IN_THE_WAY + ', and no robot can move it', '',
+                        'put a robot into service that can carry and reach it, or move it by hand')
+    DIG_UNCHECKED = Need(PERSON, WARNING, _IN_THE_WAY + ', and has an open stock difference', '',
+                         *_CHECK_IT)
+    DIG_STOPPED = Need(PERSON, WARNING, _IN_THE_WAY + '; digging has stopped with order {dig:s}',
+                       '', 'order that load to another place, or submit this order again')
+    DUG_AWAY = Need(NOBODY, INFO, 'digging has moved its load to {place}')
     LANE_AWAITED = Need(NOBODY, INFO, 'order {order:s} needs a deeper place of {lane} first')
     STORAGE_FULL = Need(PERSON, WARNING, 'no storage place is free to put the load {load} back',
                         '', 'empty a storage place, or record where one is free')
@@ -399,6 +411,7 @@ LOAD_IN_THE_WAY = OrderReason.BURIED, OrderReason.PLACE_HOLDS_LOAD, OrderReason.
 
 WILL_PASS = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
              OrderReason.LOAD_AWAITED, OrderReason.FULL_UNTIL, OrderReason.LANE_OBSTRUCTED,
+             OrderReason.DIG_PLANNED, OrderReason.DIG_AWAITED, OrderReason.DUG_AWAY,
              *NEEDS_RECOVERY, *BY_ALARM, *BY_DEEP_LANE)
 """The codes of a held order that waits without a time limit."""
 

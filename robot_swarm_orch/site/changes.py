@@ -172,6 +172,8 @@ def _of_rest(changes: Changes) -> List[str]:
         lines.append('the load types change')
     if old.passing != new.passing:
         lines.append('the rules for passing obstacles change')
+    if old.digging != new.digging:
+        lines.append(f'digging is {"now" if new.digging else "no longer"} allowed')
     if old.building != new.building:
         lines.append("the building's maps or keep-out areas change")
     lines += changed('lanes with a changed free width', lambda site: {

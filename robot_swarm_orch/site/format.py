@@ -47,6 +47,14 @@ def part(drawing, key, kind):
     return value
 
 
+def flag_of(drawing: Mapping, key: str) -> bool:
+    """Return a key of the drawing that is true or false; False if it is missing."""
+    value = drawing.get(key)
+    if value is not None and not isinstance(value, bool):
+        raise SiteError(f'{key} is {str(value)[:60]!r}: it must be true or false')
+    return bool(value)
+
+
 def names_of(what: str, drawn: Iterable) -> Tuple[str, ...]:
     """Return the names of what is drawn; SiteError for one that stands twice."""
     names = tuple(map(as_name, drawn))

@@ -24,8 +24,8 @@ from robot_swarm_orch.site.devices import check_devices, check_rides, devices_of
 from robot_swarm_orch.site.doorways import rides_of, with_cabins
 from robot_swarm_orch.site.escape_routes import panel_areas_of, panels_of, with_escape
 from robot_swarm_orch.site.format import (
-    errors_in, free_widths_of, kind_of, nodes_of, number_of, part, places_of, racks_of, some,
-    speeds_of)
+    errors_in, flag_of, free_widths_of, kind_of, nodes_of, number_of, part, places_of, racks_of,
+    some, speeds_of)
 from robot_swarm_orch.site.free_zones import (
     check_zones, split_places, zone_arcs, zone_content, zones_of)
 from robot_swarm_orch.site.handovers import handovers_of, is_handover
@@ -67,7 +67,7 @@ SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str
              'passing': {'not_in': str}, 'deep_lanes': {...: {'places': str}},
              'narrow': NARROW_FORM, **DRIVING_FORM}
 _KEYS = {'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s', 'against_cost_s',
-         'warehouse', 'racks', 'levels', *SITE_FORM}
+         'warehouse', 'racks', 'levels', 'digging', *SITE_FORM}
 
 
 def load_site(source, site_id: str = '') -> Site:
@@ -283,7 +283,8 @@ def _build(drawing, site_id) -> Site:
     site = _with_storage(site, part(drawing, 'deep_lanes', dict))
     site = replace(site, place_groups=place_groups_of(part(drawing, 'place_groups', dict),
                                                       site.places, site.deep_lanes),
-                   assigned=assigned_of(part(drawing, 'assigned', dict), site.places))
+                   assigned=assigned_of(part(drawing, 'assigned', dict), site.places),
+                   digging=flag_of(drawing, 'digging'))
     if buttons := part(drawing, 'buttons', dict):
         site = replace(site, buttons=buttons_of(buttons, site, {*panels, *drawn_devices}))
     return replace(site, load_kinds=load_kinds_of(

@@ -356,6 +356,7 @@ class Site:
     # The width of lanes on which robots steer by their lidar, in both directions [m].
     narrow: Mapping[Tuple[int, int], float] = field(default_factory=dict, repr=False)
     wall_gaps: Mapping[int, WallGap] = field(default_factory=dict, repr=False)  # by node
+    digging: bool = field(default=False, repr=False)  # whether the fleet may move loads unasked
 
     @cached_property
     def narrow_nodes(self) -> FrozenSet[int]:

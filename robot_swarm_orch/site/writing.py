@@ -29,6 +29,7 @@ _WHAT = {
     'largest_loads': 'the largest load that each place accepts [m]',
     'place_groups': 'places from which the fleet chooses, for orders that name the group',
     'deep_lanes': 'storage places behind each other, from the entry inwards; lifo or fifo',
+    'digging': 'whether the fleet moves loads out of the way of orders by itself',
     'assigned': 'chargers and parking places that only some robots or robot types use',
     'buttons': 'call buttons with their orders, and confirmation buttons with their places',
     'docking': 'places at which robots dock, and how far that moves them [m]',

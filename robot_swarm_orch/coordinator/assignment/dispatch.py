@@ -15,6 +15,7 @@ from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.order_starts import Command
 from robot_swarm_orch.coordinator.assignment.pacing import Pacing
+from robot_swarm_orch.coordinator.assignment.phases.dig import Dig
 from robot_swarm_orch.coordinator.assignment.phases.energy import Charge, ChargeNearest, Estimate
 from robot_swarm_orch.coordinator.assignment.phases.hand_over import HandOver
 from robot_swarm_orch.coordinator.assignment.phases.match import Match, MatchNearest
@@ -27,6 +28,7 @@ from robot_swarm_orch.coordinator.assignment.resting_places import update_intent
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import OrderStatus
 
 PHASES: Dict[str, Type[Phase]] = {
@@ -36,6 +38,7 @@ PHASES: Dict[str, Type[Phase]] = {
     'energy': Charge,       # decide which robots charge
     'reassign': Reassign,   # take orders from robots that cannot go on
     'match': Match,         # give waiting orders to robots
+    'dig': Dig,             # move loads out of the way of waiting orders
     'improve': Improve,     # move orders to spare robots that are much nearer
     'rest': Rest,           # send the other robots to charge, park or wait
     'estimate': Estimate,   # update the cost of waiting orders
@@ -72,6 +75,7 @@ class Dispatch:
         for order in filter(None, map(self._state.order, effects.orders)):
             self._containment.call('statistics', None, self._view.stays.applied, order.order_id)
             fleet.queue.update(order.order_id)
+            fleet.digging.note(order)
             if order.state in saga.ENDED:
                 self._containment.call('appointments', None, fleet.appointments.ended, order)
                 fleet.queue.ended(order.order_id, effects.orders)
@@ -138,7 +142,8 @@ class Dispatch:
         fleet, order_id, backlog = self.fleet, order.order_id, self.fleet.queue.backlog
         if not_yet := fleet.queue.later.why_not(order):
             return not_yet
-        if now and (why := fleet.places.why_not(order)):
+        if now and (why := fleet.places.why_not(order)) and not as_reason(why).part(
+                OrderReason.DIG_PLANNED, OrderReason.DUG_AWAY):  # once it has its turn
             return OrderReason.NO_PLACE(why=why)
         lane = fleet.starts.lane_of(order)
         if now and (why := self._why_held_back(order)) and not fleet.rules.who_could(lane, False):

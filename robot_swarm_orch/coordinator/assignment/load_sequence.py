@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.ledger_opening import derived_ledger, LOADED
 from robot_swarm_orch.coordinator.state.load_rules import claimant, claimed_by, why_absent
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.dig_orders import cause_of
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import OrderKind
 
@@ -95,6 +96,8 @@ class LoadSequence:
         """Return orders of which one should run before a transport."""
         load_id, found = order.named_load, []
         rivals = self.ledger.named_by.get(load_id, set()) if load_id else set()
+        if rivals and cause_of(order.spec):  # the other orders for that load follow it
+            return []
         if order.follows_load:
             return self._earlier(order, rivals)
         if len(rivals) > _PLANNED:

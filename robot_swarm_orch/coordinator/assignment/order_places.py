@@ -12,8 +12,8 @@ from typing import FrozenSet, List, NamedTuple, Optional, Sequence
 from robot_swarm_orch.coordinator.assignment.availability import Availability, why_none
 from robot_swarm_orch.coordinator.assignment.batteries.energy_manager import EnergyManager
 from robot_swarm_orch.coordinator.assignment.claims import Claims
+from robot_swarm_orch.coordinator.assignment.digging import Digging
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices, PlaceGroups
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.containment import WorkingOn
@@ -39,10 +39,10 @@ class OrderPlaces:
     """Answers by the view as it is now, and keeps nothing."""
 
     def __init__(self, view: Availability, rules: Eligibility, groups: PlaceGroups,
-                 loads: LoadSequence, charging: EnergyManager):
+                 digging: Digging, charging: EnergyManager):
         """Take what decides whether a place can be used."""
         self._view, self._state, self._rules = view, view.state, rules
-        self._groups, self._loads, self._charging = groups, loads, charging
+        self._groups, self._digging, self._charging = groups, digging, charging
 
     def destination(self, order: OrderRecord, claims: Claims) -> Destination:
         """Return the first destination of a waiting order that some robot can use."""
@@ -60,8 +60,9 @@ class OrderPlaces:
                         return Destination(place)
                     reasons.append(why_not)
             is_any_charger = order.leg_kind == OrderKind.CHARGE and not order.place('drop')
-            return Destination(None, OrderReason.NO_CHARGER() if is_any_charger
-                               else self._with_circle(order, why_none(reasons)))
+            why_not = OrderReason.NO_CHARGER() if is_any_charger else why_none(reasons)
+            return Destination(None, self._digging.explain(order, why_not)
+                               or self._with_circle(order, why_not))
 
     def _with_circle(self, order: OrderRecord, why_not: str) -> str:
         """Return why a load is in the way, with the orders that wait for each other."""
@@ -75,7 +76,7 @@ class OrderPlaces:
         if place and (order.leg_kind == OrderKind.CHARGE or
                       order.leg_kind == OrderKind.MOVE and place in self._state.slots.places):
             claims.places.add(place)
-        claims.loads.update(dict.fromkeys(self._loads.claims_of(order), order.order_id))
+        claims.loads.update(dict.fromkeys(self._view.graph.loads.claims_of(order), order.order_id))
         claims.groups.update(open_choices(order))
 
     def why_not(self, order: OrderRecord) -> Optional[str]:

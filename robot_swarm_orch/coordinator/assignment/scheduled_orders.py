@@ -29,6 +29,7 @@ from robot_swarm_orch.coordinator.state.earlier_rules import unfinished_rescue
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.dig_orders import cause_of
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.recurrence import next_id, next_or_week_s
 
@@ -136,6 +137,8 @@ class ScheduledOrders:
     def since_ms(self, order: OrderRecord) -> float:
         """Return the log time since which an order could have begun."""
         state, since_ms = self._state, float(order.placed_ms)
+        if order.client and (cause := state.live.get(cause_of(order.spec) or '')):
+            return self.since_ms(cause)  # digging has the turn of its cause
         for other in map(state.ended.get, order.after):
             if other is not None:
                 since_ms = max(since_ms, other.changed_ms)

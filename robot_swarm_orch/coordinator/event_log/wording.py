@@ -304,6 +304,9 @@ _WORDS = {
     events.EnergyMeasured: lambda e: (
         f'new consumption estimates for {counted(len(e.robots), "robot")}; chargers without '
         f'current: {_named(e.failed_chargers) or "none"}'),
+    events.PickMoved: lambda e: (
+        f'order {e.order_id} fetches the dug load {e.load_id} from {e.place}' if e.place
+        else f'order {e.order_id} waits for the dug load {e.load_id}'),
     events.LanesDivided: lambda e: 'places that are reached from the exit: ' + _named(
         [f'{count} of {lane}' for lane, count in e.exit_sides]),
     events.PickPlaceFreed: lambda e: f'the load of order {e.order_id} has left its deep lane',

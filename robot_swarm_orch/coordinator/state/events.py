@@ -284,6 +284,20 @@ class DestinationChanged:
     unusable: Optional[str] = None
 
 
+@stored(160)
+class PickMoved:
+    """
+    Digging has taken a load from the pick that a leg of a waiting order names.
+
+    The leg means that load from now on. place: where it stands now; None while it is carried.
+    """
+
+    order_id: str
+    leg: int
+    load_id: str
+    place: Optional[str] = None
+
+
 @stored(43)
 class SlotsLaid:
     """The places of the site that take one pallet each."""

@@ -9,6 +9,7 @@ empty while a robot carries the load, or while its location is unknown.
 
 from typing import Iterable, List
 
+from robot_swarm_orch.coordinator.state.events import PickMoved
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
@@ -36,6 +37,23 @@ def locate(ledger: Ledger, order: OrderRecord) -> bool:
         return False
     order.source, order.origin = '', place
     return True
+
+
+def move_pick(state: BaseFleet, event: PickMoved, effects: Effects) -> str:
+    """Apply a PickMoved; return why not, '' if done, as for every event."""
+    order = state.live.get(event.order_id)
+    if (order is None or order.state != State.WAITING or order.leg != event.leg
+            or order.leg_kind != OrderKind.MOVE or order.named_load not in (None, event.load_id)):
+        return 'the order is not waiting for that load'
+    if event.place and state.ledger.place_of(event.load_id) != event.place:
+        return 'the load is not there'
+    if not order.named_load:
+        order.meant_load = event.load_id
+    if event.place:
+        order.source, order.held_ms, order.reason = event.place, 0, ''
+    state.index_order(order)
+    state.touch(order, effects)
+    return ''
 
 
 def follow_moved_loads(state: BaseFleet, effects: Effects) -> None:

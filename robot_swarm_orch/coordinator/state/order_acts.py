@@ -15,6 +15,7 @@ from robot_swarm_orch.coordinator.state import (
     stock_commands)
 from robot_swarm_orch.coordinator.state.events import EARLIER_RULES, RULES
 from robot_swarm_orch.coordinator.state.legs import legs_of
+from robot_swarm_orch.coordinator.state.load_following import move_pick
 from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
 from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.saga import Event, State
@@ -431,6 +432,7 @@ APPLY = {
     events.OrderAmended: amend,
     events.OrderRedirected: redirect,
     events.PlaceChosen: choose_place,
+    events.PickMoved: move_pick,
     events.WaitConfirmed: confirm,
     events.WaitTimedOut: time_out,
     events.OrderHeld: hold,

@@ -4,6 +4,7 @@
 
 from dataclasses import replace
 
+from robot_swarm_orch.domain.dig_orders import dig_id, has_dig_id
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.order_reasons import Bar, OrderReason, STRANDED
 from robot_swarm_orch.operations.insight.blockages import (
@@ -37,6 +38,15 @@ _UNDER_WAY = {
 
 def explain_order(picture: Picture, order_id: str) -> Answer:
     """Return what has become of an order, and why."""
+    answer, dig = _explain(picture, order_id), has_dig_id(order_id)
+    if dig and order_id in picture.statuses and (picture.site is None or picture.site.digging):
+        cause = next((one for one in picture.statuses
+                      if order_id.startswith(dig_id(one, 0)[:-1])), dig[1])
+        return replace(answer, text=f'{answer.text}. It digs for order {cause}')
+    return answer
+
+
+def _explain(picture: Picture, order_id: str) -> Answer:
     status = picture.statuses.get(order_id)
     is_open = status is None or status.state in (*_UNDER_WAY, OrderState.ACCEPTED)
     if is_open and picture.is_paused:

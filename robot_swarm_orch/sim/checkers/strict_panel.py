@@ -17,6 +17,7 @@ from robot_swarm_orch.raft import NORMAL, Role, Vote, VoteReply
 from robot_swarm_orch.sim.checkers.checks import (
     AckJudge, CommandJudge, CommitJudge, HushJudge, LeaseJudge, LimiterJudge, LossJudge,
     MandateJudge, OwnerJudge, RestJudge, SentReports, SequenceChecker, VoteJudge)
+from robot_swarm_orch.sim.checkers.digging_checks import DiggingChecker
 from robot_swarm_orch.sim.checkers.feature_counts import FeatureCounts
 from robot_swarm_orch.sim.checkers.fleet_stock import FleetStock
 from robot_swarm_orch.sim.checkers.pallet_contact_checks import PalletContactChecker
@@ -63,6 +64,7 @@ class StrictJudges(Judges):
         if (pallets := cluster.world.pallets) is not None:
             self.stock = StockChecker(pallets, lambda: cluster.now_s)
             self.fleet_stock = FleetStock()
+            self.digging = DiggingChecker(self._site_of_leader, lambda: cluster.now_s)
             self._pallet_work = PalletWork(cluster.world, pallets, self.stock,
                                            cluster.options.pallets.restocks)
             self.pallet_contact = PalletContactChecker(cluster.world, pallets, self._is_recorded,
@@ -119,6 +121,10 @@ class StrictJudges(Judges):
         for follower in self.followers:
             follower(entry)
 
+    def _site_of_leader(self):
+        leader = self.cluster.replicas.get(self.cluster.leader() or '')
+        return self.cluster.world.site if leader is None else leader.site
+
     def _is_recorded(self, spot):
         records = self.stock.records
         return spot in records.loads or (spot in records.in_transfer
@@ -126,6 +132,8 @@ class StrictJudges(Judges):
 
     def _check_stock(self, index, batch):
         update = None
+        for event in batch.events:
+            self.digging.feed(event, self.fleet_stock.state.live)
         for update in self.fleet_stock.updates(index, batch):
             self._pallet_work.make_true(update)
             self._pallet_work.restock(update)

@@ -3,10 +3,11 @@
 """Counts what robots have really done with racks, deep lanes and named loads in a run."""
 
 from collections import Counter
-from typing import Dict, List, Optional, Sequence, Tuple
+from typing import Dict, List, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.state.events import DestinationChanged
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.dig_orders import cause_of
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.raft import Entry, NORMAL
 from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
@@ -24,6 +25,8 @@ COUNTED = {
     'buried': 'orders that waited behind another load', 'by_load': 'picks ordered by load only',
     'amended': 'drops at an amended destination',
     'diverted': 'of these, amended with the load on board',
+    'dig': 'loads that digging orders moved out of the way',
+    'swap': 'drops at a place that digging emptied for a swap',
     'loaded_speed': 'robots that reached their loaded speed'}
 
 
@@ -35,6 +38,7 @@ class StorageCounts:
         self._fleet, self._checkers = fleet, checkers
         self._counts, self._buried = Counter[str](), set[str]()
         self._amended: Dict[str, Tuple[str, bool]] = {}  # order -> its drop; was it loaded?
+        self._emptied: Set[Tuple[str, str]] = set()      # (cause, place that was dug for it)
         if fleet.site.deep_lanes and fleet.world.pallets is not None:
             fleet.world.pallets.listeners.append(self._moved)
             checkers.followers.append(self._committed)
@@ -72,7 +76,14 @@ class StorageCounts:
         place, lane = site.places[at.name], site.deep_lane_of(at.name)
         drop, was_loaded = self._amended.get(order.order_id, (None, False))
         is_amended = drop and not is_pick and at.name in site.place_groups.get(drop, (drop,))
+        cause = cause_of(order.spec)
+        if cause and is_pick:
+            self._emptied.add((cause, at.name))
+        is_same_lane = lane is not None and order.place('pick') in lane.places
         facts = {
+            'dig': cause and not is_pick and at.name == order.place('drop'),
+            'swap': not is_pick and (order.order_id, at.name) in self._emptied
+            and at.name == order.present.drop and not is_same_lane,
             'level': place.height_m, 'side': place.side,
             'reach': not all(site.can_reach(other, at.name) for other in fleet.robots),
             'vda5050': robot.name in fleet.bought and (lane or place.side),
@@ -85,7 +96,7 @@ class StorageCounts:
 
 def storage_table(records: Sequence[SeedRecord]) -> List[str]:
     """Return the sums over the seeds with storage, and in how many seeds each thing happened."""
-    counts = [one.storage for one in records if one.storage is not None]
+    counts = [Counter(one.storage) for one in records if one.storage is not None]
     return [f'{f"seeds with storage: {len(counts)}":56}{"count":>8}{"seeds":>8}', *(
         f'{text:56}{sum(one[key] for one in counts):8}{sum(one[key] > 0 for one in counts):8}'
         for key, text in COUNTED.items())] if counts else []

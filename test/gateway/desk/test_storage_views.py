@@ -64,6 +64,7 @@ def test_the_editor_draws_racks_and_lanes_in_one_step_each_and_edits_them(page, 
         hand.press('Add a level')
         enter(page, 'Height [m]', '5')
         hand.press('Settings …')
+        page.get_by_label('Dig out').check()
         page.get_by_text('Robot type truck').click()
         enter(page, 'Highest reach [m]', '6')
         page.evaluate("document.getElementById('note').textContent = ''")  # of the first save
@@ -75,7 +76,7 @@ def test_the_editor_draws_racks_and_lanes_in_one_step_each_and_edits_them(page, 
     assert {site.places[name].side for name in site.storage if 'storage' in name} == {'left'}
     assert site.deep_lanes['bulk'].places == ('lane_02_01', 'lane_02_02', 'back')
     assert site.deep_lanes['lane_01'].is_fifo and not site.deep_lanes['bulk'].is_fifo
-    assert site.robot_kinds[0].reach_m == (0, 6)
+    assert site.robot_kinds[0].reach_m == (0, 6) and site.digging
     assert page.complaints == []
 
 

@@ -14,6 +14,7 @@ from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.decision_time import DecisionTime
+from robot_swarm_orch.coordinator.assignment.digging import Digging
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
 from robot_swarm_orch.coordinator.assignment.order_queue import OrderQueue
@@ -45,7 +46,8 @@ class Fleet:
         self.appointments = Appointments(view, self.starts)
         self.rules = Eligibility(self.forecast, self.charging, self.bids, self.starts,
                                  self.groups, self.appointments)
-        self.places = OrderPlaces(view, self.rules, self.groups, self.loads, self.charging)
+        self.digging = Digging(view, self.rules, self.choice)
+        self.places = OrderPlaces(view, self.rules, self.groups, self.digging, self.charging)
         self.queue = OrderQueue(view, self.starts, self.groups)
 
 

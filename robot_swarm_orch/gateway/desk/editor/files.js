@@ -91,8 +91,12 @@ export class SiteFile extends EventTarget {
   /** Change how large the hall and its robots are. */
   async resize(title = 'Site settings', yes = 'Apply') {
     const { drawing } = this.editor;
-    const given = await this.ask(title, yes, drawing.hasBuilding, [], typeFields(drawing));
+    const digs = drawing.parts.facts.get('digging') === true;
+    const given = await this.ask(title, yes, drawing.hasBuilding, [], [...typeFields(drawing),
+      el('label', {}, el('input', { type: 'checkbox', name: 'digging', checked: digs }),
+        ' Dig out: move loads that are in the way to free places')]);
     if (!given) return;
+    if (('digging' in given) !== digs) drawing.put('facts', 'digging', digs ? undefined : true);
     applyTypes(drawing, given);
     this.measure(given);
   }

@@ -28,6 +28,7 @@ const EVENTS = {
   TaskAssigned: 'Assigned', WaitConfirmed: 'Confirmed', WaitTimedOut: 'Nobody confirmed in time',
   OrderRedirected: 'Sent to another destination', PlaceChosen: 'Place chosen', OrderRepeated: 'Due by its schedule',
   SchedulePaused: 'Schedule paused or resumed', DestinationChanged: 'Destination changed',
+  PickMoved: 'Its load was dug away',
   TaskPreempted: 'Robot taken by a more urgent order', OrderCancelled: 'Cancellation requested' };
 /** The reasons of an order whose load was removed; a copy would move that load a second time. */
 const STRANDED = ['load_left', 'load_arrived', 'load_rescued'];

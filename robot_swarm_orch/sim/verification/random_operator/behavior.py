@@ -63,6 +63,10 @@ class RandomOperator:
         self._guided = rng.choice((0.15, 0.7))  # share of recoveries that use guided recovery
         self._order_hz = rng.choice((0.4, 2.0, 2.0))
         self._backlog = len(self._fleet.robots) + rng.choice((0, 2, 5))
+        # Other orders for the few loads would remove most of them before the fleet digs.
+        self._mostly_digs = self._fleet.site.digging and rng.random() < 0.75
+        if self._mostly_digs:
+            self._order_hz, self._backlog = 0.1, self._backlog + 4
         self._order_states: Dict[str, int] = {}
         self._planned: List[Tuple[float, Document]] = []
         self._forgotten: Optional[str] = None
@@ -78,7 +82,9 @@ class RandomOperator:
         if now_s == _START_S:
             self._plan_conditions()
         if now_s == _WORK_S:
-            for robot in self._fleet.robots:
+            if self._fleet.site.digging:
+                self._plan_digging()
+            for robot in () if self._mostly_digs else self._fleet.robots:
                 self._plan_transport(robot)
         if now_s > _WORK_S:
             self._react()
@@ -105,6 +111,11 @@ class RandomOperator:
         place = self._fleet.nearest_place(robot)
         if place in self._values.state.slots.loads:
             self._plan({'submit': self._orders.draw_from(place)})
+
+    def _plan_digging(self) -> None:
+        """Order a buried load, or a swap."""
+        self._plan({'submit': self._rng.random() < 0.5 and self._orders.draw_swap()
+                    or self._orders.draw_buried()})
 
     def _happens(self, rate_hz: float) -> bool:
         return self._rng.random() < rate_hz * PERIOD_S
@@ -144,8 +155,11 @@ class RandomOperator:
         if self._happens(self._order_hz * (0.15 if is_full else 1.0)):
             self._plan({'submit': self._orders.draw() if rng.random() < 0.9
                         else values.several(self._orders.draw, 2)})
-        if self._fleet.site.deep_lanes and self._happens(0.1 if is_full else 1.5):
+        if self._fleet.site.deep_lanes and self._happens(
+                0.1 if is_full or self._mostly_digs else 1.5):
             self._plan({'submit': self._orders.draw_by_load()})
+        if self._fleet.site.digging and self._happens(0.05 if values.state.ledger.named_by else 1):
+            self._plan_digging()
         for robot in (values.robot(), self._forgotten):
             if robot and self._happens(0.15):
                 self._plan({'submit': self._orders.draw_for(robot)})

@@ -6,6 +6,7 @@ from dataclasses import Field, fields
 from typing import Any, Dict, List
 
 from robot_swarm_orch.coordinator.intake import required_fields, why_refused
+from robot_swarm_orch.coordinator.state.lane_stock import loads_in_front
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.command_descriptor import Descriptor
 from robot_swarm_orch.domain.confirmations import Confirm
@@ -66,6 +67,27 @@ class Orders:
         values = self._values
         return self._with_id({'kind': 'move', 'drop': self.destination(), 'load_id': values.name(
             [values.load()], sorted(values.state.slots.loads.values()))})
+
+    def draw_buried(self) -> Document:
+        """Return an order for a stored load, mostly one that others are in front of."""
+        values, site = self._values, self._values.site
+        stock = sorted(values.state.slots.loads)
+        return self._move_from(values.name(stock, [
+            place for place in stock if (lane := site.deep_lane_of(place))
+            and loads_in_front(values.state, lane, place, lane.is_fifo)]),
+            values.name(site.stations))
+
+    def draw_swap(self) -> List[Document]:
+        """Return orders by which two or three stored loads take each other's places."""
+        stock = sorted(self._values.state.slots.loads)
+        places = self._rng.sample(stock, min(len(stock), self._rng.choice((2, 2, 2, 3))))
+        return list(map(self._move_from, places, places[1:] + places[:1]))
+
+    def _move_from(self, slot: str, drop: str) -> Document:
+        """Return an order that names the load in a slot, or the slot, or both."""
+        load = self._values.state.slots.loads.get(slot)
+        return self._with_id({'kind': 'move', 'drop': drop, 'priority': 150, **self._rng.choice((
+            {'pick': slot}, *[{'load_id': load}, {'pick': slot, 'load_id': load}] * bool(load)))})
 
     def destination(self) -> str:
         """Return where a load may go; half of the time a deep lane."""

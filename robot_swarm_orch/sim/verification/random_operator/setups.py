@@ -24,6 +24,7 @@ _AGILE = {'speed_mps': 3.0, 'acceleration_mps2': 5.0, 'brake_mps2': 5.0, 'jerk_m
           'yaw_rate_radps': 5.0, 'yaw_acceleration_radps2': 20.0}
 # Several coordinators need a tenth of the time step, so such runs are rare and short.
 _REPLICATED_SHARE, _REPLICATED_S = 0.04, 20
+_DIGGING_SHARE = 0.6   # of seeds with storage
 _OPTIONAL_SHARE = 0.2  # of seeds that have any one optional section or setting
 _COORDINATOR = {
     'allocator': ('auction', 'greedy'), 'bid_period_s': (0,), 'drop_wait_s': (0, 5, 15),
@@ -42,6 +43,8 @@ def draw_setup(seed: int, storage: bool = False) -> Document:
             continue
         scenario = {'name': f'operator_{seed}', 'seed': seed, 'site': site,
                     **_draw_fleet(rng, site, robots)}
+        if storage and rng.random() < _DIGGING_SHARE:
+            _allow_digging(rng, scenario)
         try:
             load_scenario(scenario)
         except (ConfigError, SiteError):
@@ -49,6 +52,17 @@ def draw_setup(seed: int, storage: bool = False) -> Document:
         return scenario
     raise SiteError(f'seed {seed}: none of {ATTEMPTS_MAX} sites is valid: report this seed as a '
                     'bug')
+
+
+def _allow_digging(rng: Random, scenario: Document) -> None:
+    """Let the fleet dig, and move the loads in lanes into one, so that they bury each other."""
+    site, stock = scenario['site'], scenario['pallets']['stock']
+    site['digging'] = True
+    lanes = [lane['places'] for lane in site['deep_lanes'].values()]
+    places = rng.choice(lanes)
+    others = [place for lane in lanes for place in lane if place in stock and lane is not places]
+    for place, other in zip((one for one in places[::-1] if one not in stock), others):
+        stock[place] = stock.pop(other)
 
 
 def _places(site: Document, *kinds: str) -> List[str]:

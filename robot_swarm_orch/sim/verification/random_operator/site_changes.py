@@ -38,6 +38,8 @@ def draw_patch(rng: Random, site: Document, empty_slots: Collection[str]) -> Doc
         place, = rng.choices(places, [6 if name in empty_slots else 1 for name in places])
         rng.choice((*[_remove_place] * 4, _rename_place, _change_kind, _swap_places,
                     _change_group, _remove_entry))(rng, changed, place)
+    if site.get('digging') and rng.random() < 0.2:
+        del changed['digging']
     return patch_between(site, changed)
 
 
