@@ -19,7 +19,8 @@ from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import LOAD_IN_THE_WAY, OrderReason, WILL_PASS
+from robot_swarm_orch.domain.order_reasons import (
+    LOAD_IN_THE_WAY, NEEDS_RECOVERY, OrderReason, WILL_PASS)
 from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.types import OrderKind
@@ -60,7 +61,7 @@ class OrderPlaces:
                         return Destination(place)
                     reasons.append(why_not)
             is_any_charger = order.leg_kind == OrderKind.CHARGE and not order.place('drop')
-            why_not = OrderReason.NO_CHARGER() if is_any_charger else why_none(reasons)
+            why_not = _why_no_charger(reasons) if is_any_charger else why_none(reasons)
             return Destination(None, self._digging.explain(order, why_not)
                                or self._with_circle(order, why_not))
 
@@ -173,3 +174,10 @@ class OrderPlaces:
         if robot and not self._view.has_failed(robot):
             return OrderReason.ORDER_IN_REFUGE(why=why_not, robot=robot)
         return OrderReason.ORDER_IS_STUCK(why=why_not, robot=robot) if robot else why_not
+
+
+def _why_no_charger(reasons: Sequence[str]) -> str:
+    """Return that all chargers are in use, unless one of them waits for a person."""
+    return why_none(one for one in reasons if as_reason(one).part(
+        *NEEDS_RECOVERY, OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF,
+        OrderReason.CHARGER_DEAD)) or OrderReason.NO_CHARGER()
