@@ -348,6 +348,9 @@ class TaskRunner:
 
     def _work(self, now_s, reading):
         """Follow the device while it works."""
+        if self._cancelling and not self._named and self._asked_s is None:
+            # It was never asked for the action, so it would never answer the cancellation.
+            return self._end(Event.END, Outcome.FAILED, 'cancelled')
         if reading is None:
             return None
         if reading.action_id != self._state.started.action_id:

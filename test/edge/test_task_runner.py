@@ -191,6 +191,15 @@ def test_cancelling_an_action_asks_the_device_to_stop():
     assert answer(runner, 2, CommandKind.CANCEL, target_seq=1) == (Outcome.DONE, '')
 
 
+def test_an_action_that_is_cancelled_before_the_device_was_asked_ends_at_once():
+    runner = make()
+    answer(runner, 1, CommandKind.INSPECT, at=4)
+    answer(runner, 2, CommandKind.CANCEL, target_seq=1)
+    ack = runner.step(1.0, 4, EMPTY)
+    assert (ack.outcome, ack.reason) == (Outcome.FAILED, 'cancelled')
+    assert runner.load_request(1.0) is None
+
+
 def test_for_how_long_the_device_leaves_a_request_unanswered_is_known():
     """From the first request on, and anew when it is asked to stop."""
     runner = make()
