@@ -3,9 +3,10 @@
 """The leader's part of the list of what needs a person: its size, its cost and its storage."""
 
 from random import Random
+from unittest.mock import patch
 
 import pytest
-from robot_swarm_orch.coordinator.needs import survey
+from robot_swarm_orch.coordinator.needs import blocked_orders, survey
 from robot_swarm_orch.coordinator.needs.grouping import CAUSES_MAX
 from robot_swarm_orch.coordinator.state import failures
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -20,6 +21,7 @@ SHELVES = [f's{number}' for number in range(CAUSES_MAX + 3)]
 SITE = load_site({
     'name': 'row', 'nodes': {f'n{x}': [3 * x, 0] for x in range(len(SHELVES) + 2)},
     'edges': [[f'n{x}', f'n{x + 1}'] for x in range(len(SHELVES) + 1)],
+    'place_groups': {'first': ['s0']},
     'places': {'dock': ['station', 'n1'],
                **{name: ['storage', f'n{x}'] for x, name in enumerate(SHELVES, 2)}}})
 
@@ -70,6 +72,17 @@ def test_failures_and_their_causes_are_bounded(fleet, monkeypatch):
     needs = fleet.replica.needs()
     assert [group.count for group in needs.failed] == [1] * CAUSES_MAX + [2]
     assert needs.failed[-1].key == OTHERS and needs_from_json(needs_to_json(needs)) == needs
+
+
+def test_an_order_is_counted_with_the_blocked_order_that_names_the_place_that_it_needs(fleet):
+    assert not fleet.replica.submit(
+        fleet.now_s, Order('hoist', 'trace', OrderKind.MOVE, 'dock', 's0', tools=('crane',)))
+    submit(fleet, 'behind', 'first')
+    fleet.run_until(lambda: fleet.replica.state.live.get('behind'), 'the orders')
+    fleet.run_until(lambda: fleet.replica.state.live['behind'].held_ms, 'the wait')
+    with patch.object(blocked_orders, 'PATIENCE_MS', 0):
+        (group,) = fleet.replica.needs().blocked
+    assert (group.orders, group.direct) == (('hoist', 'behind'), ('hoist',))
 
 
 def test_a_longer_queue_takes_more_calls_but_none_of_them_more_work(fleet, monkeypatch):

@@ -37,6 +37,7 @@ class BlockedOrders:
         self._entries: Dict[str, Optional[Entry]] = {}
         self._awaited: Dict[str, Entry] = {}  # `key` is the awaited order
         self._able: List[str] = []
+        self._in_group: Dict[str, str] = {}  # place group -> a running order that uses it
         self._lanes: Dict[Optional[Lane], Optional[Entry]] = {}
         self._is_complete = self._is_charging = False
         self.grouping = Grouping()
@@ -81,6 +82,7 @@ class BlockedOrders:
             if parts:
                 self._awaited[name] = Entry(name, parts[0].order_id, '')
             return
+        self._in_group.update(dict.fromkeys(order.place_groups, name))
         bar = Bar.ALARM if state.alarms.holds(robot) else self._view.why_not_begin(robot)
         if bar in BY_OPERATOR and robot not in self._stuck_robots:
             if self._has_waited(order):
@@ -96,8 +98,9 @@ class BlockedOrders:
         """Note what the reason of an order says: that it needs a person, or awaits an order."""
         name, reason = order.order_id, as_reason(text)
         cause = reason.needing_person()
-        other = self._remover(order, cause) if cause else next(
-            (part.args['order'] for part in reason.parts() if 'order' in part.args), '')
+        other = self._remover(order, cause) if cause else self._awaited_by(order, reason)
+        if not (cause or other) and reason.part(OrderReason.PLACE_NAMED):
+            cause = reason.args.get('why', reason)  # it is the only order that names the place
         if other:
             self._awaited[name] = Entry(name, other, reason if self._has_waited(order) else '')
         elif cause and cause.code is not OrderReason.SCHEDULE_PAUSED and self._has_waited(order):
@@ -110,6 +113,21 @@ class BlockedOrders:
                 cause.args['robot'] if cause.code in NEEDS_RECOVERY else '', is_drop,
                 in_front=self._in_front_of(place) if cause.code is OrderReason.BURIED else '')
 
+    def _awaited_by(self, order: OrderRecord, reason: Reason) -> str:
+        """Return the order that a reason names, or that uses the place or load that it names."""
+        slots = self._state.slots
+        for part in reason.parts():
+            if 'order' in part.args:
+                return str(part.args['order'])
+            if part.code is OrderReason.GROUP_RESERVED:
+                return self._in_group.get(part.args['group'], '')
+            if part.code is OrderReason.PLACE_NAMED:
+                name = part.args['place']
+                return _other(order, slots.picks_at(name), slots.planned_at(name, 'pick'),
+                              slots.aims_at(name), slots.planned_at(name, 'drop'),
+                              self._state.ledger.named_by.get(name, ()))
+        return ''
+
     def _in_front_of(self, place: str) -> str:
         """Return the place of the load that can leave the deep lane of a place next."""
         lane, stock = self._view.site.deep_lane_of(place), self._state.ledger.stock
@@ -121,8 +139,7 @@ class BlockedOrders:
         if cause.code not in _OCCUPIED:
             return ''
         slots, place = self._state.slots, cause.args['place']
-        return next((other for others in (slots.picks_at(place), slots.planned_at(place, 'pick'))
-                     for other in sorted(others) if other != order.order_id), '')
+        return _other(order, slots.picks_at(place), slots.planned_at(place, 'pick'))
 
     def _is_out(self, robot: str) -> bool:
         """Return whether a robot will take no further order until a person acts."""
@@ -180,6 +197,14 @@ class BlockedOrders:
                 self._entries[name] = found and found._replace(
                     order_id=name, is_movable=False, is_direct=found.key == _CIRCLE)
         return self._entries.get(order_id)
+
+
+def _other(order: OrderRecord, *candidates: Collection[str]) -> str:
+    """Return another order from the first of some sets that has one, or ''."""
+    for names in candidates:
+        if other := min((name for name in names if name != order.order_id), default=''):
+            return other
+    return ''
 
 
 def _waiting_for(robot: str) -> Entry:

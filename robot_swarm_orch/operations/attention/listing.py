@@ -16,7 +16,8 @@ from robot_swarm_orch.operations.insight.picture import Picture
 from robot_swarm_orch.operations.upkeep.finding import Finding
 from robot_swarm_orch.operations.upkeep.findings import check
 
-_FAILED = Bar.LOST, Bar.OFFLINE, Bar.NEVER_CONNECTED, Bar.NOT_READY, Bar.STRAY_LOAD
+_FAILED = (Bar.LOST, Bar.OFFLINE, Bar.NEVER_CONNECTED, Bar.NOT_ENROLLED, Bar.NOT_READY,
+           Bar.STRAY_LOAD)
 
 
 def rows_of(picture: Picture, findings: Iterable[Finding] = (),

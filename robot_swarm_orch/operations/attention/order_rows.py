@@ -37,6 +37,8 @@ def of_blocked(picture: Picture, group: OrderGroup) -> Row:
 def _advice(group: OrderGroup, why: Reason) -> str:
     if why.part(Bar.CHARGING, Bar.LOW_BATTERY):
         return 'check that a charger is free and reachable, and that a full battery is enough'
+    if why.part(Bar.TOO_HEAVY, Bar.LACKS_TOOLS, Bar.OUT_OF_REACH, Bar.NOT_ALLOWED):
+        return 'bring in a robot that can do it, or cancel the order'
     held = why.part(*_ADVICE)
     return _ADVICE[held.code] if held else why.remedy(True, order=group.orders[0]) or (
         'resolve this, choose another destination, or cancel the order' if group.movable
