@@ -73,8 +73,9 @@ def _with_charger_in_area(rng: Random, site: Site, scenario: Document) -> Option
 
 def _nodes_of_orders(site: Site, orders: List[Document]) -> Set[int]:
     """Return the places of some orders, and the nodes between each pick and its drop."""
-    return {node for order in orders for node in _route(
-        site, site.places[order.get('pick', order['drop'])].node, site.places[order['drop']].node)}
+    trips = (site.nodes_of([order.get('pick') or order['drop'], order['drop']])
+             for order in orders)
+    return {node for trip in trips for node in _route(site, trip[0], trip[-1])}
 
 
 def _routes_from_chargers(site: Site, used: Set[int]) -> Iterator[List[int]]:
