@@ -77,6 +77,16 @@ def test_a_robot_keeps_its_charger_and_is_sent_back_only_when_traffic_allows(sta
     assert plan.to_charge['r1'] != CHARGER and 'r0' in plan.busy
 
 
+def test_a_robot_does_not_keep_a_charger_that_it_has_failed_to_reach():
+    view = View(SITE, [AWAY], [0.2])
+    send(view, 'r0', CHARGER)
+    updated(view)
+    assert view.intent('r0').node == THERE
+    view.state.robots['r0'].parking, view.state.robots['r0'].open = '', None
+    updated(view)
+    assert view.intent('r0') is None
+
+
 @pytest.mark.parametrize('successor, is_urgent', [(0.05, True), (0.25, False)])
 def test_freeing_a_charger_is_urgent_if_its_next_robot_is_very_low(successor, is_urgent):
     view = View(SITE, [THERE, AWAY], [0.9, successor])

@@ -72,9 +72,10 @@ def _place_of(forecast: Forecast, name: str, intent: Optional[Intent],
     place = view.site.places.get(record.parking)
     if place is not None and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER):
         return int(place.node)
-    if record.parking or record.open is not None:
+    if record.parking or record.open is not None or not view.is_working(name):
         return None
-    node = view.node(name) if intent is None else intent.node
+    has_failed = intent is not None and intent.is_sent  # only that ends a drive without a place
+    node = view.node(name) if intent is None or has_failed else intent.node
     return node if node in forecast.charger_at and node not in kept else None
 
 

@@ -17,6 +17,11 @@ from robot_swarm_orch.coordinator.right_of_way.reservation_request import Reserv
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 
+RETURNS = 'the return of robots that made way'
+"""The name of this part in `coordinator/containment.py`."""
+
+_PERIOD_S = 0.3
+
 _GOALS_MAX = 3
 """A robot is waited for on its way to so many goals: to a pick, to its drop, and away again."""
 
@@ -47,9 +52,19 @@ class Returns:
         self._requests, self._situation, self._low = requests, situation, low
         self._scheduling, self._making_way = scheduling, making_way
         self._absences: Dict[int, _Absence] = {}
+        self._due_s = 0.0
+
+    def allow_all(self) -> None:
+        """Let every robot return at once, since none can be followed."""
+        self._absences = {}
+        for intent in self._situation.intents.values():
+            intent.stage = Stage.MAY_RETURN
 
     def update(self, now_s: float) -> None:
-        """Set the stage of each intent."""
+        """Set the stage of each intent, if that is due."""
+        if now_s < self._due_s:
+            return
+        self._due_s = now_s + _PERIOD_S
         before, self._absences = self._absences, {}
         being_cleared = cache(self._being_cleared)
         for robot, intent in self._situation.intents.items():

@@ -36,7 +36,7 @@ from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
-from robot_swarm_orch.coordinator.right_of_way.returns import Returns
+from robot_swarm_orch.coordinator.right_of_way.returns import RETURNS, Returns
 from robot_swarm_orch.coordinator.right_of_way.rule_policy import RulePolicy
 from robot_swarm_orch.coordinator.right_of_way.schedule_policy import SchedulePolicy
 from robot_swarm_orch.coordinator.right_of_way.scheduling import (
@@ -169,6 +169,8 @@ class Traffic:
         """Return the changes of reservations to propose, and queue advice for robots."""
         self._update(now_s)
         run = self._containment.run
+        if not self.waits.is_new:
+            run(RETURNS, self._returns.allow_all, self._returns.update, now_s)
         run(self._rules.name, self._drop_plans, self._making_way.resolution.advance, now_s)
         run(SCHEDULE, self.scheduling.reset, self._update_schedule, now_s)
         policy = self._policy()
@@ -227,8 +229,6 @@ class Traffic:
             self._advice_due_s = now_s + _ADVICE_PERIOD_S
         # Advice is for the next decision: the newest plan may have begun or ended the schedule.
         self._policy().advise(now_s, is_due)
-        if is_due:
-            self._returns.update(now_s)
 
     def _drop_plans(self) -> None:
         """Let robots plan for themselves, and evaluate each request anew."""

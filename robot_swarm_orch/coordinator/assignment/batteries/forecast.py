@@ -38,11 +38,11 @@ class Forecast:
         self._queue_due_s = -inf
         self._clearing_s: Dict[str, float] = {}
         self._expected: Dict[str, float] = {}  # robot -> its charge on arrival at its charger
-        self._overrun = 0.0
+        self._overrun, self._is_dense = 0.0, view.is_dense
 
     def update(self) -> None:
         """Begin a decision, and estimate the queue at the chargers."""
-        self._to_charger, self._chargers_of = {}, {}
+        self._to_charger, self._chargers_of, self._is_dense = {}, {}, self.view.is_dense
         if self.view.now_s >= self._queue_due_s and self.chargers:
             self._queue_due_s = self.view.now_s + _QUEUE_PERIOD_S
             low = [name for name in self._state.robots if name not in self.view.out_of_service
@@ -104,7 +104,7 @@ class Forecast:
     def making_way(self, robot: str) -> float:
         """Return what making way for one trip can cost a robot, with the wait for others."""
         use, routes = self.view.consumption(robot), self.view.parts.travel.routes
-        waits = len(self._state.robots) if self.view.is_dense else 0
+        waits = len(self._state.robots) if self._is_dense else 0
         return float(routes.longest_s * use.pace * (2.0 * use.drive + waits * use.rest))
 
     def _trip(self, robot: str, by_way_of: Sequence[int]) -> float:
