@@ -45,12 +45,13 @@ _FAULTS = {recovery.MISPLACED: Reason.POSE, recovery.POSE_UNCERTAIN: Reason.POSE
 def of_robots(picture: Picture) -> Iterator[Row]:
     """Yield at most one row for each robot with a problem of its own, and stock differences."""
     needs, rows = picture.needs or Needs(), {}
+    led = picture.view if picture.lease else None  # a listener keeps the last leader's view
     for last in picture.view.silent if picture.view else ():
         if last.robot not in needs.set_aside:
             rows[last.robot] = _offline(picture, last.robot, last.node)
     for report in picture.reports.values():
         if picture.report_ages_s.get(report.robot, 0.0) <= SILENT_S and (
-                report.robot not in rows and (row := of_report(report, picture.view))):
+                report.robot not in rows and (row := of_report(report, led))):
             rows[report.robot] = replace(row, place=_place(picture, *report.held[:1]))
     for incident in needs.incidents:
         rows[incident.name] = _with_incident(picture, incident, rows.get(incident.name))

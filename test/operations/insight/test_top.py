@@ -5,6 +5,7 @@
 from dataclasses import replace
 
 from insight_values import picture, report, safety, waits
+from robot_swarm_orch.operations.attention.listing import rows_heard
 from robot_swarm_orch.operations.insight import top
 from robot_swarm_orch.operations.insight.picture import Process
 from robot_swarm_orch.types import LastPlace, Mode, Reason
@@ -62,3 +63,11 @@ def test_the_table_is_values_for_programs_too():
     plain = top.to_plain(busy_fleet())
     assert plain['leader'] == 'c1' and len(plain['robots']) == 6
     assert plain['robots'][0]['kind'] == 'in_doubt'
+
+
+def test_the_list_stands_above_the_robots_and_blames_no_robot_for_a_missing_leader():
+    deaf = picture(report('r1', Reason.LEASE))
+    for seen, title in ((deaf, 'r1 gets no answers'),
+                        (replace(deaf, lease=None), 'Fleet control')):
+        lines = top.page(seen, 200, 0, rows_heard(seen))
+        assert lines[3] == 'Needs a person (1):' and lines[4].startswith(f'  {title}')
