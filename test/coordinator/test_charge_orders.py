@@ -98,8 +98,8 @@ def test_a_load_goes_to_another_robot_when_the_battery_does_not_reach_the_drop()
     until(group, 'o', OrderState.CARRYING)
     group.robots['r0'].battery, group.robots['r1'].battery = 0.0001, 0.9
     until(group, 'o', OrderState.SETTING_DOWN)
-    assert has_reason(group.status('o').reason, OrderReason.HANDED_OVER, robot='r0', percent=0.0,
-                      place='shelf_1')
+    assert has_reason(group.status('o').reason, OrderReason.HANDED_OVER, robot='r0',
+                      percent=100.0 * 0.0001, place='shelf_1')
     until(group, 'o', OrderState.DONE)
     kinds = {name: [kind for kind, _, _ in robot.actions]
              for name, robot in group.robots.items()}

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Urgency passes to the orders that an order waits for, and circular waits are named."""
 
-from lane_hall import LaneRun
+from lane_hall import lane_hall, LaneRun
 import pytest
 from ring_hall import move
 from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
@@ -77,6 +77,26 @@ def test_orders_that_wait_for_each_other_say_so_and_fail():
          'why_contains': 'orders P_to_B3, Q_to_rack_1, R_to_A3 wait for each other'},
         {'state': 'failed'}]).passed()
     assert not run.picks
+
+
+def test_a_held_order_gives_up_its_reason_when_the_last_robot_is_cleared():
+    LaneRun([{'order_id': 'o', 'kind': 'go', 'drop': 'dock_2', 'at_s': 1}], robots=1, events=[
+        {'at_s': 0, 'block': 'dock_3'}, {'at_s': 0, 'for_s': 6, 'block': 'dock_2'},
+        {'at_s': 3, 'kill': 'r1'}, {'at_s': 4, 'clear': 'r1'}],
+        duration_s=10, expect=[{'order': 'o', 'why_contains': 'was blocked by an operator'},
+                               {'order': 'o', 'why_contains': 'take it: 1 is lost'},
+                               {'state': 'accepted'}]).passed()
+
+
+def test_a_charge_order_names_the_failed_robot_in_front_of_the_charger():
+    site = lane_hall()
+    site['places']['park_5'][0] = 'charger'
+    LaneRun([{'order_id': 'o', 'kind': 'charge', 'robot': 'r1', 'at_s': 8}], site=site,
+            robots={'r1': {'at': 'park_1'}, 'r2': {'at': 'n5'}}, duration_s=20,
+            coordinator={'robot_silent_s': 3, 'park_after_s': 20},
+            events=[{'at_s': 1, 'kill': 'r2'}],
+            expect=[{'order': 'o', 'why_contains': 'park_5 is cut off by r2'},
+                    {'state': 'accepted'}]).passed()
 
 
 def test_equal_orders_without_dependencies_cost_nothing(monkeypatch):

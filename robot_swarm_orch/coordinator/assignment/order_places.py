@@ -19,8 +19,7 @@ from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import (
-    LOAD_IN_THE_WAY, NEEDS_RECOVERY, OrderReason, WILL_PASS)
+from robot_swarm_orch.domain.order_reasons import LOAD_IN_THE_WAY, OrderReason, WILL_PASS
 from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.types import OrderKind
@@ -61,9 +60,18 @@ class OrderPlaces:
                         return Destination(place)
                     reasons.append(why_not)
             is_any_charger = order.leg_kind == OrderKind.CHARGE and not order.place('drop')
-            why_not = _why_no_charger(reasons) if is_any_charger else why_none(reasons)
+            why_not = (self._why_no_charger(robots[0], reasons) if is_any_charger
+                       else why_none(reasons))
             return Destination(None, self._digging.explain(order, why_not)
                                or self._with_circle(order, why_not))
+
+    def _why_no_charger(self, robot: Optional[str], reasons: Sequence[str]) -> str:
+        """Return that the chargers are in use, or else what keeps a robot from them."""
+        if any(as_reason(one).part(OrderReason.CHARGER_IN_USE, OrderReason.CHARGER_NEEDED)
+               for one in reasons):
+            return OrderReason.NO_CHARGER()
+        cut_off = (self._view.why_unreachable(robot, one) for one in self._view.site.chargers)
+        return why_none(reasons or filter(None, cut_off)) or OrderReason.NO_CHARGER()
 
     def _with_circle(self, order: OrderRecord, why_not: str) -> str:
         """Return why a load is in the way, with the orders that wait for each other."""
@@ -174,10 +182,3 @@ class OrderPlaces:
         if robot and not self._view.has_failed(robot):
             return OrderReason.ORDER_IN_REFUGE(why=why_not, robot=robot)
         return OrderReason.ORDER_IS_STUCK(why=why_not, robot=robot) if robot else why_not
-
-
-def _why_no_charger(reasons: Sequence[str]) -> str:
-    """Return that all chargers are in use, unless one of them waits for a person."""
-    return why_none(one for one in reasons if as_reason(one).part(
-        *NEEDS_RECOVERY, OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF,
-        OrderReason.CHARGER_DEAD)) or OrderReason.NO_CHARGER()
