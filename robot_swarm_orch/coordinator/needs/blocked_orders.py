@@ -48,16 +48,21 @@ class BlockedOrders:
         for order in filter(None, map(state.live.get, state.busy())):
             self._look_at_running(order)
             yield 1
-        waiting = tuple(state.waiting)
-        for name in state.keeper.enrolled_names() if waiting else ():
+        ready = []
+        for order in filter(None, map(state.live.get, tuple(state.waiting))):
+            if order.held_ms or order.order_id not in backlog:
+                self._look_at(order, self._dispatch.status_of(order).reason)
+            else:
+                ready.append(order.order_id)
+            yield 1
+        # Only now is it known which running orders wait for blocked ones.
+        for name in state.keeper.enrolled_names() if ready else ():
             if not self._is_out(name):
                 self._able.append(name)
             yield 1
         self._is_charging = self._chargers_make_progress()
-        for order in filter(None, map(state.live.get, waiting)):
-            if order.held_ms or order.order_id not in backlog:
-                self._look_at(order, self._dispatch.status_of(order).reason)
-            elif self._has_waited(order):
+        for order in filter(None, map(state.live.get, ready)):
+            if order.order_id in backlog and self._has_waited(order):
                 lane: Optional[Lane] = backlog.lane(order.order_id)
                 if lane and not (self._able or lane.is_selective):
                     lane = None  # the answer is the same for all of these
@@ -139,7 +144,9 @@ class BlockedOrders:
         if cause.code not in _OCCUPIED:
             return ''
         slots, place = self._state.slots, cause.args['place']
-        return _other(order, slots.picks_at(place), slots.planned_at(place, 'pick'))
+        # One that has not begun may be waiting for this order's robot.
+        return _other(order, slots.picks_at(place),
+                      () if order.robot else slots.planned_at(place, 'pick'))
 
     def _is_out(self, robot: str) -> bool:
         """Return whether a robot will take no further order until a person acts."""
