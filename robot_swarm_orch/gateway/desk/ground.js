@@ -131,7 +131,9 @@ export class Ground {
       const [x, y, text] = [(box[0] + box[2]) / 2, box[1], textOf(name)];
       this.nameBoxes.add(box);
       shape(pen).lines([leaderLine(item, box)]).stroke(colors.faint, 1);
-      if (this.plans.length) Object.assign(pen, { strokeStyle: colors.floor, lineWidth: 3 }).strokeText(text, x, y);
+      if (this.plans.length || lanes.overlaps(box)) {
+        Object.assign(pen, { strokeStyle: colors.floor, lineWidth: 3 }).strokeText(text, x, y);
+      }
       pen.fillText(text, x, y);
     }
     pen.restore();
