@@ -215,7 +215,9 @@ class RobotErrands:
 
     def _weight(self, now_s: float, request: ReservationRequest, has_order: bool,
                 idle: float) -> float:
-        if self._situation.is_urgent(request.number):
+        intent = self._situation.intents.get(request.number)  # it may be freeing a charger
+        if self._situation.is_urgent(request.number) or (
+                request.goal >= 0 and intent is not None and intent.is_urgent):
             return _URGENT
         weight = 2.0 ** ((request.priority - NORMAL_PRIORITY) / _DOUBLING) if has_order else idle
         return float(weight + (request.goal >= 0) * (now_s - request.goal_s) / _AGING_S)

@@ -110,12 +110,10 @@ class Situation:
         return place is not None and place.kind == PlaceKind.CHARGER
 
     def is_urgent(self, robot: int) -> bool:
-        """Return whether a robot has too little charge to wait, or frees a charger for such."""
+        """Return whether a robot is on its way to charge, and has too little left to wait."""
         request, intent = self._requests.get(robot), self.intents.get(robot)
-        if request is None or request.goal < 0:
-            return False
-        return intent is not None and intent.is_urgent or (
-            request.report.battery < self._urgent_below and self.goes_to_charge(robot))
+        return request is not None and (request.report.battery < self._urgent_below or (
+            intent is not None and intent.is_urgent)) and self.goes_to_charge(robot)
 
     def closed_nodes(self) -> Set[int]:
         """Return the nodes that are closed to every robot."""
