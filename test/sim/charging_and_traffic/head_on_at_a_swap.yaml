@@ -41,8 +41,8 @@ site:
     parking_1: [parking, f0x4y0]
     parking_2: [parking, f0x4y2]
 robots:
-  r001: {at: f0x4y0, battery: 0.277, speed_mps: 0.3}
-  r002: {at: f0x1y1, battery: 0.234}
+  r1: {at: f0x4y0, battery: 0.277, speed_mps: 0.3}
+  r2: {at: f0x1y1, battery: 0.234}
 duration_s: 1362
 robot: {speed_mps: 0.7, battery_drive_h: 0.115}
 world: {pick_s: 3, drop_s: 3, charge_hours: 0.01}
@@ -52,13 +52,13 @@ orders:
 - {order_id: o3, kind: move, pick: station_1, drop: station_2, at_s: 1, load_id: L-o3}
 events:
 - {at_s: 41.7, for_s: 18.2, block: f0x4y1-f0x5y1}
-- {at_s: 30.0, for_s: 16.2, kill: r002}
-- {at_s: 14.6, for_s: 6.8, pause: r001}
+- {at_s: 30.0, for_s: 16.2, kill: r2}
+- {at_s: 14.6, for_s: 6.8, pause: r1}
 - {at_s: 7.5, for_s: 16.8, kill: leader}
 network: {loss_ratio: 0.3}
 coordinators: 1
 step_s: 0.05
 coordinator: {schedule_robots_max: 0}
 pallets:
-  readers: {r001: before_pick, r002: before_pick}
+  readers: {r1: before_pick, r2: before_pick}
 checks: liveness
