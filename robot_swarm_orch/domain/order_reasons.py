@@ -423,6 +423,7 @@ STORED_CODES = {code.name: code for code in (
 _RELEASED = {row.name: row for row in (*ReleasedReason.codes(), *ReleasedClause.codes())}
 for _row in _RELEASED.values():  # coordinators of earlier releases send these
     STORED_CODES[_row.name].also_read(_row.templates)
+_LATER = {code for code in (*OrderReason.codes(), *Clause.codes()) if code.name not in _RELEASED}
 
 
 class ReleasedSentence(Reason):
@@ -433,8 +434,10 @@ class ReleasedSentence(Reason):
 
 @lru_cache(maxsize=4096)
 def read_released(text: str) -> Reason:
-    """Return the reason behind a sentence that releases up to 0.3.0 have stored."""
-    return _with_current_codes(ReleasedReason.read(text))
+    """Return the reason behind a sentence that was stored by or for releases up to 0.3.0."""
+    current = OrderReason.read(text)  # `released_sentence` has no other words for a later code
+    has_later_code = any(part.code in _LATER for part in current.parts())
+    return _with_current_codes(current if has_later_code else ReleasedReason.read(text))
 
 
 def _with_current_codes(reason: Reason) -> Reason:

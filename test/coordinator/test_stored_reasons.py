@@ -57,6 +57,15 @@ def test_earlier_releases_get_their_own_sentences_however_reasons_are_worded(mon
         assert unpack(data).reason.code is made.code
 
 
+def test_a_code_that_earlier_releases_lack_is_kept_while_they_are_members():
+    for code in OrderReason.codes():
+        made = OrderReason.NO_PLACE(why=sample(code))
+        if code.name.upper() not in dir(ReleasedReason):
+            held = state_after(placed('o'), for_earlier_releases(ev.OrderHeld('o', made)))
+            for state in (held, FleetState.restore(held.snapshot())):
+                assert outline(state.live['o'].reason) == outline(made)
+
+
 def test_released_codes_keep_their_names_and_arguments():
     for row in (*ReleasedReason.codes(), *ReleasedClause.codes()):
         code = STORED_CODES[row.name]
