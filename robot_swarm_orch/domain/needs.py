@@ -7,6 +7,7 @@ from hashlib import blake2b
 import json
 from typing import Any, Optional, Tuple
 
+from robot_swarm_orch.domain.dig_orders import has_dig_id
 from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason, STRANDED
 from robot_swarm_orch.domain.reasons import Reason
 
@@ -104,8 +105,10 @@ def retry_id(order_id: str) -> str:
     return f'{order_id[:32]}-{blake2b(order_id.encode(), digest_size=8).hexdigest()}{_AGAIN}'
 
 
-def can_retry(leg: int, pick: str, reason: str) -> bool:
+def can_retry(order_id: str, leg: int, pick: str, reason: str) -> bool:
     """Return whether a failed order has left everything as it was, so that it can be repeated."""
+    if has_dig_id(order_id):  # a copy would move whichever load is at its pick by then
+        return False
     why = OrderReason.read(reason)
     put_back = why.part(OrderReason.LOAD_PUT_BACK)
     return not (leg or put_back and pick not in ('', put_back.args['place']) or why.part(

@@ -10,8 +10,12 @@ from robot_swarm_orch.coordinator.needs import blocked_orders, survey
 from robot_swarm_orch.coordinator.needs.grouping import CAUSES_MAX
 from robot_swarm_orch.coordinator.state import failures
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.audit import NoteTopic
+from robot_swarm_orch.domain.dig_orders import dig_client, dig_id
 from robot_swarm_orch.domain.needs import needs_from_json, needs_to_json, OTHERS, retry_id
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.evaluation.benchmarks.services.instant_fleet import InstantFleet
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import AuditNote, Order, OrderKind, Pause, SlotWord
@@ -64,6 +68,18 @@ def test_a_failure_is_kept_in_snapshots_until_somebody_deals_with_it(fleet):
     submit(fleet, 'other', 's6', 'LOAD E')
     fleet.step()
     assert listed(state) == ['d']
+
+
+def test_digging_hides_no_failure_of_a_client_and_is_not_offered_for_a_retry():
+    def order(name, client):
+        return OrderRecord(OrderSpec(name, 't', OrderKind.MOVE, 's0', 's1', 'P', client=client))
+
+    kept, why = failures.Failures(), OrderReason.PLACE_BLOCKED(place='s1')
+    kept.failed(order('mine', 'wms'), why)
+    kept.failed(order(dig_id('ship', 1), dig_client('ship')), why)
+    assert [one.can_retry for one in kept] == [True, False]
+    kept.accepted(order(dig_id('ship', 2), dig_client('ship')))
+    assert [one.order_id for one in kept] == ['mine']
 
 
 def test_failures_and_their_causes_are_bounded(fleet, monkeypatch):

@@ -14,6 +14,7 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.stored_reasons import stored_values, typed
 from robot_swarm_orch.domain.audit import NoteTopic
+from robot_swarm_orch.domain.dig_orders import cause_of, has_dig_id
 from robot_swarm_orch.domain.loads import load_key
 from robot_swarm_orch.domain.needs import can_retry, cause_key, place_in, retry_id
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -72,17 +73,19 @@ class Failures:
             order.order_id, order.changed_ms,
             before.cause if before else cause_key(why.needing_person() or why), typed(reason),
             place_in(why), load_key(order.present.load_id),
-            can_retry(order.leg, order.spec.pick, why)))
+            can_retry(order.order_id, order.leg, order.spec.pick, why)))
         if len(self._open) > KEPT:
             self._remove(next(iter(self._open)))
 
     def accepted(self, order: OrderRecord) -> None:
-        """Forget the failures that a new order deals with."""
+        """Forget the failures that a new order deals with; digging does no client's work."""
         if self._open:
+            is_dig = cause_of(order.spec) is not None
             loads = (('load', load_key(leg.load_id)) for leg in order.legs or (order.spec,))
             for successor in (('id', order.order_id), *loads):
                 for order_id in tuple(self._by_successor.get(successor, ())):
-                    self._remove(order_id)
+                    if not is_dig or has_dig_id(order_id):
+                        self._remove(order_id)
 
     def dismiss(self, order_id: str) -> None:
         """Forget a failure, and the earlier ones with its cause."""

@@ -48,7 +48,7 @@ async def retry(gate: Gate, request: Request, order_id: str) -> Tuple[bool, str]
     if page.status.state != OrderState.FAILED:
         return False, f'order {order_id} has not failed'
     order = page.order and (await with_order_terms(port, page)).order
-    if order is None or not can_retry(page.status.leg, order.pick, page.status.reason):
+    if order is None or not can_retry(order_id, page.status.leg, order.pick, page.status.reason):
         return False, (f'order {order_id} cannot be repeated as it is: check what is left to do, '
                        'and submit that')
     if (await port.ask(GetOrder(new_id))).status is not None:
