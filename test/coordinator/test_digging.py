@@ -159,6 +159,14 @@ def test_a_load_is_dug_only_by_a_robot_that_can_carry_it():
     assert 'no robot can move it' in run.fleet.why('ship_Q') and not run.digs
 
 
+def test_nothing_is_dug_for_an_order_that_no_robot_can_do():
+    run = DigRun([fetch('R', load_mass_kg=900)], FULL,
+                 {'r1': {'at': 'park_1', 'payload_max_kg': 100}},
+                 site={'loads': {'light': {'names': 'P', 'mass_kg': 10}}},
+                 coordinator={'drop_wait_s': 5}, expect=[{'state': 'failed'}]).passed()
+    assert not run.digs and run.stock == FULL
+
+
 @pytest.mark.tier('rotation')
 def test_a_dig_takes_another_place_if_its_own_turns_out_to_be_full():
     run = DigRun([fetch('Q')], {'A2': 'P', 'A3': 'Q', 'F1': 'f1', 'B3': 'b3'}, 1)

@@ -142,6 +142,8 @@ class Digging:
         """Return how to clear a slot for an order, without using some places."""
         state, ledger = self._state, self._state.ledger
         names = self._names(place)
+        if never := self._rules.why_nobody(order):  # the loads would be moved in vain
+            return Plan(never)
         if first := self._dig_awaited(order, place):
             return Plan(OrderReason.DIG_AWAITED(order=first, **names))
         order_id, earlier = self._next_id(order)

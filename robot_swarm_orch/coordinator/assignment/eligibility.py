@@ -121,6 +121,10 @@ class Eligibility:
             return None
         return Bar.NOT_ALLOWED if view.site.barred_to(name).issuperset(goals) else Bar.NO_ROUTE
 
+    def why_nobody(self, order: OrderRecord) -> Reason:
+        """Return why no enrolled robot has what an order asks for; NONE if one has."""
+        return self.who_could(self._starts.demands_of(order), False)
+
     def equipped(self, order: OrderRecord) -> List[str]:
         """Return a working robot of each region that has one with what an order asks for."""
         lane, drained = self._starts.demands_of(order), self._state.pauses.drained
