@@ -5,14 +5,14 @@
 from typing import Dict, Optional
 
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor, Listed
-from robot_swarm_orch.gateway.schemas.attention import ToldAttention, ToldRow
+from robot_swarm_orch.gateway.schemas.attention import ToldAttention, ToldAttentionRow
 from robot_swarm_orch.gateway.schemas.told import moment
 from robot_swarm_orch.util.documents import Document
 
 
-def tell_row(listed: Listed) -> ToldRow:
+def tell_row(listed: Listed) -> ToldAttentionRow:
     """Return one row."""
-    return ToldRow(**listed.row.to_plain(), since=moment(listed.since_s),
+    return ToldAttentionRow(**listed.row.to_plain(), since=moment(listed.since_s),
                    alert_id=listed.alert_id or None)
 
 

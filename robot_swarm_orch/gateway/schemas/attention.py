@@ -38,7 +38,7 @@ class ToldRemedy(BaseModel):
     subject_id: str = Field(description='the robot, stock difference or area of that dialog')
 
 
-class ToldRow(BaseModel):
+class ToldAttentionRow(BaseModel):
     """One thing that needs a person."""
 
     id: str = Field(description='the same at every gateway, while its cause lasts')  # noqa: A003
@@ -61,6 +61,6 @@ class ToldRow(BaseModel):
 class ToldAttention(BaseModel):
     """All that needs a person: critical rows first, then the oldest."""
 
-    rows: List[ToldRow]
+    rows: List[ToldAttentionRow]
     is_complete: bool = Field(description="false: the leader's part is unknown, so rows may be "
                               'missing or out of date')

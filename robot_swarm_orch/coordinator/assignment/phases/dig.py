@@ -98,7 +98,7 @@ class Dig(Phase):
         place, graph = dig.place('pick'), self.view.graph
         others = [one for one in graph.best_of(self.state.slots.planned_at(place, 'pick'))
                   if one.state == State.WAITING and one.place('pick') == place]
-        if any(one.named_load == dig.load for one in others):
+        unnamed = [one for one in others if not one.named_load and one.placed_ms <= dig.changed_ms]
+        if not unnamed or any(one.named_load == dig.load for one in others):
             return []
-        return [events.PickMoved(one.order_id, one.leg, dig.load) for one in others
-                if not one.named_load and one.placed_ms <= dig.changed_ms][:1]
+        return [events.PickMoved(unnamed[0].order_id, unnamed[0].leg, dig.load)]
