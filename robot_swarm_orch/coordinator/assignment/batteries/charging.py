@@ -305,10 +305,16 @@ class _Round:
             others.update(self._charging_by_order)
             least = self._view.battery(robot) + queue.lead(robot)
             charger = forecast.best(robot, [charger for charger, holder in others.items()
-                                            if self._view.battery(holder) >= min(least, 0.9)])
+                                            if self._view.battery(holder) >= min(least, 0.9)
+                                            and not self._is_about_to_leave(holder)])
         if charger:
             self._vacate(charger, others[charger], robot)
         return bool(charger)
+
+    def _is_about_to_leave(self, holder: str) -> bool:
+        """Return whether a robot has enough sooner than it could come back for a second turn."""
+        charging_s = self._forecast.turn_s(holder) - SWAP_S
+        return 0.0 < charging_s <= SWAP_S
 
     @cached_property
     def _charging_by_order(self) -> Dict[str, str]:
