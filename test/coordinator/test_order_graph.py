@@ -99,6 +99,15 @@ def test_a_charge_order_names_the_failed_robot_in_front_of_the_charger():
                     {'state': 'accepted'}]).passed()
 
 
+def test_a_low_robot_that_can_reach_no_charger_says_so_and_charges_later():
+    site = lane_hall()
+    site['places']['park_5'][0] = 'charger'
+    LaneRun([], site=site, robots={'r1': {'at': 'park_1', 'battery': 0.15}}, duration_s=60,
+            events=[{'at_s': 0, 'for_s': 20, 'block': 'park_5'}],
+            expect=[{'robot': 'r1', 'why_contains': 'is waiting for a working charger',
+                     'from_s': 15, 'by_s': 19}, {'robot': 'r1', 'at': 'park_5'}]).passed()
+
+
 def test_equal_orders_without_dependencies_cost_nothing(monkeypatch):
     monkeypatch.delattr(OrderGraph, 'needs')
     LaneRun(BACKLOG[:2]).passed()

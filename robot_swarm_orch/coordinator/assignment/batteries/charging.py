@@ -45,7 +45,7 @@ class ChargingPlan:
     charger, or ''. waiting: robots that need a charger and have none. is_urgent: whether one of
     these is in danger of running empty. spare: free chargers that nobody needs. topping_up: robots
     that charge without need, and may get an order. first: a robot that has to reach a charger
-    before any order begins, or ''.
+    before any order begins, or ''. cut_off: low robots that have no route to any charger.
     """
 
     to_charge: Dict[str, str] = field(default_factory=dict)
@@ -56,6 +56,7 @@ class ChargingPlan:
     spare: List[str] = field(default_factory=list)
     topping_up: Set[str] = field(default_factory=set)
     first: str = ''
+    cut_off: List[str] = field(default_factory=list)
 
 
 def low_below(config: CoordinatorConfig, needed: float) -> float:
@@ -148,8 +149,7 @@ class _Round:
 
     def plan(self, robots: Sequence[str], low: float, wanted: Sequence[Collection[str]],
              may_top_up: Sequence[str]) -> ChargingPlan:
-        needy = [name for name in robots if not self._hold(name, low) and self._is_low(name, low)
-                 and self._forecast.chargers_of(name)]
+        needy = self._needy(robots, low)
         self._find_free()
         queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
         for name in queue.robots:
@@ -169,6 +169,14 @@ class _Round:
             self._plan.spare = [name for name in self._free if name not in failed]
             self._top_up([name for name in may_top_up if name in robots])
         return self._plan
+
+    def _needy(self, robots: Sequence[str], low: float) -> List[str]:
+        """Return the low robots that have no charger and can reach one; note those that cannot."""
+        needy: List[str] = []
+        for name in robots:
+            if not self._hold(name, low) and self._is_low(name, low):
+                (needy if self._forecast.chargers_of(name) else self._plan.cut_off).append(name)
+        return needy
 
     def _top_up(self, robots: Sequence[str]) -> None:
         """Send the emptiest robots to spare chargers, or have one vacated for them."""
@@ -362,10 +370,8 @@ class _CrowdedRound(_Round):
                            for one in kept.values())
         self._free = [name for name in self._forecast.chargers
                       if name not in kept and not self._state.slots.aims_at(name)]
-        needy = [name for name in sorted(robots, key=lambda name: (records[name].open is None,
-                                                                   not self._own(name, low)))
-                 if not self._hold(name, low) and self._is_low(name, low)
-                 and self._forecast.chargers_of(name)]
+        needy = self._needy(sorted(robots, key=lambda name: (
+            records[name].open is None, not self._own(name, low))), low)
         queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
         self._plan.is_urgent = any(map(queue.is_endangered, needy))
         self._plan.waiting = [name for name in queue.robots

@@ -194,6 +194,6 @@ class EnergyManager:
     def waits(self) -> List[Tuple[str, str]]:
         """Return (robot, its charger or '') for the robots that charge or wait for a charger."""
         robots = self._state.robots
-        return [(name, '') for name in self.plan.waiting] + [
+        return [(name, '') for name in (*self.plan.waiting, *self.plan.cut_off)] + [
             (name, robots[name].parking or name_at(self._view.site, self._view.node(name)))
             for name in sorted(self.plan.busy.difference(self.plan.waiting))]
