@@ -13,6 +13,7 @@ from robot_swarm_orch.maps.fleet_report import fleet_report
 from robot_swarm_orch.maps.parking_advice import best_parking, with_parking
 from robot_swarm_orch.routing.capacity.demand import demands_of, fleet_of
 from robot_swarm_orch.routing.capacity.fleet_size import estimate_fleet_size
+from robot_swarm_orch.routing.progress_guarantee import is_crowded
 from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import content_of
@@ -54,6 +55,24 @@ def test_map_check_warns_of_a_fleet_that_is_too_large_but_accepts_it(
 def test_the_advised_place_carries_one_more_robot():
     larger = load_site(with_parking(CORRIDOR, 'new', advised(CORRIDOR)))
     assert estimate_fleet_size(larger).robots == 6
+
+
+def test_the_estimate_is_no_fleet_that_crowds_the_site():
+    """No robot can wait in a deep lane, so five robots leave only three nodes free."""
+    spurs = {'in': ('m0', [0, 0]), 'out': ('m2', [12, 0]), 'p': ('m0', [3, 3]),
+             's': ('m1', [6, 3]), 'q': ('m2', [9, 3]), 'a1': ('m1', [6, -3]),
+             'a2': ('a1', [6, -5]), 'a3': ('a2', [6, -7]), 'b1': ('m2', [9, -3]),
+             'b2': ('b1', [9, -5])}
+    kinds = {'in': 'station', 'out': 'station', 'p': 'parking', 'q': 'parking'}
+    site = load_site({
+        'nodes': {'m0': [3, 0], 'm1': [6, 0], 'm2': [9, 0],
+                  **{name: at for name, (_, at) in spurs.items()}},
+        'edges': [['m0', 'm1'], ['m1', 'm2'],
+                  *([entry, name] for name, (entry, _) in spurs.items())],
+        'places': {name.upper(): [kinds.get(name, 'storage'), name] for name in spurs},
+        'deep_lanes': {'lane_a': {'places': ['A1', 'A2', 'A3']},
+                       'lane_b': {'places': ['B1', 'B2']}}})
+    assert is_crowded(site, 5) and estimate_fleet_size(site).robots == 4
 
 
 def test_a_parking_place_on_the_route_does_not_count():

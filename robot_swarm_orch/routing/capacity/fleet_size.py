@@ -19,6 +19,7 @@ import numpy as np
 from robot_swarm_orch.routing.capacity.bound import Capacity
 from robot_swarm_orch.routing.capacity.demand import demands_of, TypeDemand
 from robot_swarm_orch.routing.capacity.resources import Array, Timing
+from robot_swarm_orch.routing.progress_guarantee import is_crowded
 from robot_swarm_orch.routing.single_lanes import SingleLanes
 from robot_swarm_orch.site import Site
 from scipy import sparse
@@ -61,10 +62,11 @@ def estimate_fleet_size(site: Site, timing: Timing = Timing()) -> Optional[Fleet
     busy = max(1, int(per_hour / 3600.0 * float(np.mean(orders_s))))
     nodes = int(np.count_nonzero(traffic))
     driving = max(1, min(nodes // 2 + 1, _DRIVING_MIN + int(_DRIVING_PER_NODE * nodes)))
-    if busy < driving and _waits_for_dead_ends(site, demands):
-        return FleetSize(busy + len(resting), busy, tuple(sorted(resting)), traffic, None)
-    return FleetSize(min(busy + len(resting), driving), min(busy, driving),
-                     tuple(sorted(resting)), traffic, driving)
+    lanes_hold = None if busy < driving and _waits_for_dead_ends(site, demands) else driving
+    robots = busy + len(resting) if lanes_hold is None else min(busy + len(resting), lanes_hold)
+    while robots > 1 and is_crowded(site, robots):  # orders would run one at a time
+        robots -= 1
+    return FleetSize(robots, min(busy, robots), tuple(sorted(resting)), traffic, lanes_hold)
 
 
 def _waits_for_dead_ends(site: Site, demands: Sequence[TypeDemand]) -> bool:
