@@ -323,7 +323,8 @@ class OrderReason(Bar):
     DIG_PLANNED = Need(NOBODY, INFO, _IN_THE_WAY + '; the fleet will move it to a free place')
     DIG_AWAITED = Need(NOBODY, INFO, _IN_THE_WAY + '; order {order:s} goes first')
     DIG_NO_PLACE = Need(PERSON, WARNING, _IN_THE_WAY + ', and there is no free place to move it '
-                        'to', '', 'free a storage place, or order that load to a station')
+                        'to', '', 'free or reopen a storage place outside its lane that is in '
+                        'front of no ordered load, or order that load to a station')
     DIG_NO_ROBOT = Need(PERSON, WARNING, _IN_THE_WAY + ', and no robot can move it', '',
                         'put a robot into service that can carry and reach it, or move it by hand')
     DIG_UNCHECKED = Need(PERSON, WARNING, _IN_THE_WAY + ', and has an open stock difference', '',

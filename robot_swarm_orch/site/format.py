@@ -51,7 +51,8 @@ def flag_of(drawing: Mapping, key: str) -> bool:
     """Return a key of the drawing that is true or false; False if it is missing."""
     value = drawing.get(key)
     if value is not None and not isinstance(value, bool):
-        raise SiteError(f'{key} is {str(value)[:60]!r}: it must be true or false')
+        raise SiteError(f'{key} is {str(value)[:60]!r}: it must be true or false, without '
+                        'quotes')
     return bool(value)
 
 

@@ -166,7 +166,8 @@ def headline(result: Result) -> str:
 def _summary(result: Result) -> Iterator[str]:
     yield headline(result)
     if result.encounters is not None:
-        yield f'People (least gap to a robot: {result.encounters.gap_min_m:.2f} m):'
+        yield (f'People (least gap to a robot: {result.encounters.gap_min_m:.2f} m)'
+               + ':' * bool(result.encounters.events))
         yield from (f'  {one.time_s:.1f} s: {one.text}' for one in result.encounters.events)
     if any(robot.config.camera for robot in result.scenario.script.robots):
         yield SYNTHETIC
