@@ -162,7 +162,7 @@ def tell_status(status: OrderStatus) -> ToldStatus:
 
 
 def _tell_reason(text: str) -> Document:
-    reason = OrderReason.read(text)
+    reason = OrderReason.read(str(text))  # as messages carry it, so that all sources agree
     return {'reason': text, 'reason_code': reason.code.name, 'reason_arguments': reason.arguments,
             'operator_reason': reason.operator_text}
 

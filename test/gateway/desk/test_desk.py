@@ -103,7 +103,7 @@ def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, s
     find(page, name)
     page.get_by_role('button', name='Stop robot').click()
     expect(page.locator('#note')).to_contain_text(f'emergency stop of {name}')
-    page.locator('[data-kind=stop]').get_by_role('button', name='Release the stop').click()
+    page.locator('#banners').get_by_role('button', name='Release the stop').click()
     expect(page.get_by_role('dialog').get_by_role('list')).to_contain_text(
         ['all robots: stopped by', f'{name}: stopped by'])
     page.get_by_role('dialog').get_by_role('button', name='Release the stop').click()

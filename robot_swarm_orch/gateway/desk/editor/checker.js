@@ -128,7 +128,10 @@ export class Checker {
       ...this.adviceOf('progress', 'Show where'), ...this.adviceOf('fleet', 'Show the parking place')]);
   }
 
-  /** A part of the verdict, with a button that leads to its nodes. @param {'progress' | 'fleet'} part @param {string} label */
+  /**
+   * A part of the verdict, with a button that leads to its nodes.
+   * @param {'progress' | 'fleet'} part @param {string} label
+   */
   adviceOf(part, label) {
     const found = this.verdict?.[part];
     if (!found) return [];
