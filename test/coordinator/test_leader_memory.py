@@ -65,7 +65,7 @@ def test_robots_that_cannot_drive_cost_less_than_a_set_of_nodes_for_each_goal(en
                                       report=SimpleNamespace(goal=goal)) for goal in goals}
     site = SimpleNamespace(is_point=lambda node: True, guards=(), escape=())
     restrictions = SimpleNamespace(barred_to=lambda robot: frozenset())
-    obstructions = Obstructions(site, None, None, requests, restrictions, None, None)
+    obstructions = Obstructions(site, None, None, requests, restrictions, None)
     obstructions.nodes = {500: 0}
     obstructions.open_to = lambda robot, is_obstructed=True: (
         lanes if is_obstructed else SimpleNamespace(route=lambda node, goal: ()))

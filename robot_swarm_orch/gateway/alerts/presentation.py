@@ -13,7 +13,7 @@ from robot_swarm_orch.util.documents import Document
 def tell_row(listed: Listed) -> ToldAttentionRow:
     """Return one row."""
     return ToldAttentionRow(**listed.row.to_plain(), since=moment(listed.since_s),
-                   alert_id=listed.alert_id or None)
+                            alert_id=listed.alert_id or None)
 
 
 def tell_attention(monitor: AlertMonitor) -> ToldAttention:

@@ -15,7 +15,7 @@ from robot_swarm_orch.evaluation.benchmarks.services.state_growth import measure
 # A short run reaches these limits only if they are lower.
 LIMITS = ('assignment.backlog._SPARE_LANES', 'assignment.batteries.energy._REMEMBERED',
           'state.order_dependencies.GROUPS_KEPT', 'state.ledger.DEPARTED_KEPT',
-          'state.ledger.DIFFERENCES_KEPT')
+          'state.ledger.DIFFERENCES_KEPT', 'state.failures.KEPT')
 
 
 @pytest.mark.tier('commit')
@@ -29,7 +29,7 @@ def test_a_planted_leak_is_all_that_grows_in_a_leader(monkeypatch):
     monkeypatch.setattr(Leader, 'submit', remember_rejected_clients)
     for limit in LIMITS:
         monkeypatch.setattr(f'robot_swarm_orch.coordinator.{limit}', 2)
-    report = measure(1500, periods=10)
+    report = measure(3000, periods=15)
     assert [line.split()[0] for line in report['broken']] == ['Leader.planted'], report['broken']
     assert all(report['done'].values()), report['done']
     assert all(report['totals'][name] for name in (

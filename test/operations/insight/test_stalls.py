@@ -7,7 +7,8 @@ from dataclasses import replace
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.domain.operator_commands import Amendment
-from robot_swarm_orch.gateway.alerts.conditions import of_explanation
+from robot_swarm_orch.gateway.alerts.conditions import condition_of
+from robot_swarm_orch.operations.attention.listing import rows_of
 from robot_swarm_orch.operations.insight import top
 from robot_swarm_orch.operations.insight.orders import explain_order
 from robot_swarm_orch.operations.insight.picture import Wait
@@ -92,7 +93,7 @@ def test_a_robot_whose_goal_keeps_changing_raises_an_alert_until_it_may_finish()
         fleet.until(lambda: fleet.world.load(0).carrying and is_near(fleet.world.x[0]))
         assert fleet.operate(Amendment('o1', drop=drop)).endswith(drop)
     assert 'r001 is sent back and forth' in fleet.why('r001')
-    alert, = of_explanation(explain_fleet(fleet.picture()).to_plain())
+    alert, = map(condition_of, rows_of(fleet.picture()))
     assert (alert.robot, alert.reason_code) == ('r001', 'livelock')
     assert alert.action.startswith('pause r001')
     fleet.until(lambda: not stalls(fleet), 15.0)
