@@ -11,9 +11,11 @@ import re
 import warnings
 
 import pytest
-from robot_swarm_orch.coordinator.assignment import load_sequence
+from robot_swarm_orch.coordinator.assignment import load_sequence, order_graph
 from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
+from robot_swarm_orch.coordinator.assignment.place_choice import PlaceChoice
 from robot_swarm_orch.coordinator.state import load_moves, load_rules, stock_commands
 from robot_swarm_orch.sim.verification.random_operator.trial import record
 from robot_swarm_orch.types import OrderKind
@@ -37,11 +39,19 @@ def missing_place_of_an_urgent_order_looked_up(monkeypatch):
 def slot_that_a_site_change_removes_chosen(monkeypatch):
     monkeypatch.setattr(Availability, 'slots', lambda self: sorted(self.state.slots.places))
 
+    def among_the_slots_of_the_log(self, order, chosen, among=None):
+        slots = self._state.slots
+        empty = [self._site.places[name].name for name in sorted(slots.places)
+                 if name not in slots.loads]
+        return to_set_down(self, order, chosen, empty if among is None else among)
+    to_set_down = PlaceChoice.to_set_down
+    monkeypatch.setattr(PlaceChoice, 'to_set_down', among_the_slots_of_the_log)
+
 
 def trust_orders(monkeypatch, when):
     """Let an order pick without a look at the ledger if `when(ledger, order, place)`."""
     why_absent = load_rules.why_absent
-    for module in (load_rules, load_sequence):
+    for module in (load_rules, load_sequence, order_graph):
         monkeypatch.setattr(module, 'why_absent',
                             lambda *given: None if when(*given) else why_absent(*given))
 
@@ -51,12 +61,12 @@ def any_load_in_the_slot_picked(monkeypatch):
 
 
 def moves_of_one_load_run_in_any_sequence(monkeypatch):
-    runs_first, early = load_sequence.LoadSequence._runs_first, set()
+    runs_first, early = OrderGraph._moves_load_first, set()
 
     def wait_for_none(self, order):
         if runs_first(self, order):
             early.add((order.content, order.placed_ms))
-    monkeypatch.setattr(load_sequence.LoadSequence, '_runs_first', wait_for_none)
+    monkeypatch.setattr(OrderGraph, '_moves_load_first', wait_for_none)
     trust_orders(monkeypatch, lambda ledger, order, place: (
         place not in ledger.stock and (order.content, order.placed_ms) in early))
 
@@ -85,12 +95,12 @@ def strand_leaves_a_load_in_doubt_at_its_pick(monkeypatch):
 
 # Each bug, a pattern for the finding that it must cause, and the seeds to try first.
 BUGS = {
-    missing_place_of_an_urgent_order_looked_up: ("crashed with KeyError: ''", (4, 16)),
+    missing_place_of_an_urgent_order_looked_up: ("crashed with KeyError: ''", (16,)),
     slot_that_a_site_change_removes_chosen: ("crashed with KeyError: 'storage_", (111,)),
-    any_load_in_the_slot_picked: ('where the fleet records', (52,)),
+    any_load_in_the_slot_picked: ('where the fleet records', (52, 301)),
     moves_of_one_load_run_in_any_sequence: ('impossible sequence|records it at', (5,)),
     strand_overwrites_a_slot: ('is erased without a report', (75,)),
-    strand_leaves_a_load_in_doubt_at_its_pick: ('recorded twice|holds nothing, but', (14, 23)),
+    strand_leaves_a_load_in_doubt_at_its_pick: ('recorded twice|holds nothing, but', (14,)),
 }
 
 
