@@ -86,6 +86,26 @@ def test_the_side_of_a_robot_counts_anew_once_it_has_been_outside_the_lane(has_l
     assert bool(checker.violations) != has_left
 
 
+@pytest.mark.parametrize('is_entry_barred', [False, True])
+def test_a_robot_that_is_put_behind_a_pallet_may_drop_and_leave_by_the_exit(is_entry_barred):
+    site = load_site({
+        **DRAWN, 'nodes': {**DRAWN['nodes'], 'out': [8, 0], 'b': [8, 4], 'c': [0, 4]},
+        'edges': [*DRAWN['edges'], ['z', 'out'], ['out', 'b'], ['b', 'c'], ['c', 'a']],
+        'deep_lanes': {'lane': {'places': ['X', 'Y', 'Z'], 'access': 'fifo'}}})
+    world = World(site, [('r1', site.places['Y'].node)], RobotConfig(), 0,
+                  pallets=PalletOptions({'low': 'L', 'X' if is_entry_barred else 'top': 'P'}))
+    pallet = world.pallets.labeled('L')
+    world.pallets.move(pallet, Spot('r1', True), Mover.ROBOT)
+    checker = PalletContactChecker(world, world.pallets, lambda _: True, lambda _: ())
+    checker.sent('r1', site.places['Z'].node)
+    for way in (4, 6), (6, 8):
+        for x_m in np.linspace(*way, 30):
+            world.put(0, Pose(x_m, 0.0, 0.0))
+            checker.feed()
+        world.pallets.move(pallet, Spot('Z'), Mover.ROBOT)
+    assert checker.violations == ['0.00 s: r1 runs into L at Z'] * (not is_entry_barred)
+
+
 def test_the_first_short_trips_are_within_reach():
     site = load_site({**DRAWN, 'places': {**DRAWN['places'], 'park': ['parking', 'a']}})
     assert short_trips(site, 1) == (('low', 'X'),)

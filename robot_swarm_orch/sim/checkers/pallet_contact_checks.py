@@ -63,7 +63,7 @@ class PalletContactChecker(Checker):
         for lane in self._world.site.deep_lanes.values():
             for place, node in zip(lane.places, lane.nodes):
                 self._update_excuses(lane, place, by_hand)
-                for robot in self._intruders(place, node):
+                for robot in self._intruders(lane, place, node):
                     if (pallet := self._pallets.at(place)) and (robot, place) not in self._excused:
                         self.report(self._world.time_s, f'{robot} runs into {pallet} at {place}',
                                     once=(robot, place))
@@ -85,7 +85,7 @@ class PalletContactChecker(Checker):
         world, index = self._world, self._world.index_of[robot]
         return world.site.node_near(world.x.item(index), world.y.item(index))
 
-    def _intruders(self, place: str, node: int) -> Iterator[str]:
+    def _intruders(self, lane: DeepLane, place: str, node: int) -> Iterator[str]:
         """Yield the robots that would touch a pallet on a place."""
         world, site = self._world, self._world.site
         center = complex(*site.xy[node])
@@ -104,10 +104,18 @@ class PalletContactChecker(Checker):
                 continue
             if pair not in self._on_place and abs(offset) <= _BEYOND_M:  # it was put there
                 self._excused.add(pair)
+                self._put_into(lane, place, robot)
             self._on_place.add(pair)
             is_beyond = self._came_from.setdefault(pair, side) != side and abs(offset) > _BEYOND_M
             if is_beyond or self._pallets.on(robot) or (robot, node) not in self._goals:
                 yield robot
+
+    def _put_into(self, lane: DeepLane, place: str, robot: str) -> None:
+        """Note that a robot was brought in through the exit, if a pallet bars the entry."""
+        index = lane.places.index(place)
+        if lane.exit is not None and any(map(self._pallets.at, lane.places[:index])):
+            for passed, side in zip(lane.places[index:], (*lane.nodes, lane.exit)[index + 1:]):
+                self._came_from[robot, passed] = side
 
     def _overlaps(self, index: int, offset: complex, way: complex) -> bool:
         """Return whether a robot's outline reaches a pallet; way: from there to the next node."""
