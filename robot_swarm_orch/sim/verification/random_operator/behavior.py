@@ -14,7 +14,7 @@ from typing import Callable, Dict, List, Optional, Tuple
 from robot_swarm_orch.coordinator.state.saga import PUBLIC
 from robot_swarm_orch.domain.command_descriptor import Descriptor, Kind
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS
-from robot_swarm_orch.domain.orders import OrderState
+from robot_swarm_orch.domain.orders import OrderKind, OrderState
 from robot_swarm_orch.sim.injection.catalog import TARGETED
 from robot_swarm_orch.sim.injection.kinds import Targets
 from robot_swarm_orch.sim.injection.process_faults import LEADER
@@ -41,6 +41,8 @@ _WATCHED = {OrderState.ASSIGNED: 0.1, OrderState.PICKING: 0.4, OrderState.CARRYI
 _OUT_OF_SERVICE = (*['kill'] * 8, 'disconnect', 'pause', 'manual', 'stop', 'drain')
 _UNDO_AFTER_S = (0.1, 1, 2, 4, 6, 12)
 _UNDONE_SHARE = 0.95
+# A swap takes three transports in a row, which a fully active operator hardly ever lets finish.
+_MOSTLY_DIGS_SHARE, _ACTIVITY_WHILE_DIGGING = 0.8, 0.08
 
 
 class RandomOperator:
@@ -63,10 +65,8 @@ class RandomOperator:
         self._guided = rng.choice((0.15, 0.7))  # share of recoveries that use guided recovery
         self._order_hz = rng.choice((0.4, 2.0, 2.0))
         self._backlog = len(self._fleet.robots) + rng.choice((0, 2, 5))
-        # Other orders for the few loads would remove most of them before the fleet digs.
-        self._mostly_digs = self._fleet.site.digging and rng.random() < 0.75
-        if self._mostly_digs:
-            self._order_hz, self._backlog = 0.1, self._backlog + 4
+        self._mostly_digs = self._fleet.site.digging and rng.random() < _MOSTLY_DIGS_SHARE
+        self._activity = _ACTIVITY_WHILE_DIGGING if self._mostly_digs else 1.0
         self._order_states: Dict[str, int] = {}
         self._planned: List[Tuple[float, Document]] = []
         self._forgotten: Optional[str] = None
@@ -99,7 +99,7 @@ class RandomOperator:
     def _plan_conditions(self) -> None:
         """Begin some runs with a robot that stays out of service, and some with a site change."""
         rng, robots = self._rng, list(self._fleet.robots)
-        if rng.random() < 0.5 and len(robots) > 1:
+        if rng.random() < 0.5 * self._activity and len(robots) > 1:
             self._forgotten = robots[0]
             self._plan({rng.choice(_OUT_OF_SERVICE): self._forgotten})
         if rng.random() < (0.8 if self._forgotten else 0.2):  # such a robot keeps it pending
@@ -114,18 +114,19 @@ class RandomOperator:
 
     def _plan_digging(self) -> None:
         """Order a buried load, or a swap."""
-        self._plan({'submit': self._rng.random() < 0.5 and self._orders.draw_swap()
+        self._plan({'submit': self._rng.random() < 0.6 and self._orders.draw_swap()
                     or self._orders.draw_buried()})
 
     def _happens(self, rate_hz: float) -> bool:
-        return self._rng.random() < rate_hz * PERIOD_S
+        return self._rng.random() < rate_hz * PERIOD_S * self._activity
 
     def _react(self) -> None:
         """Act on robots whose order has changed state, and on the incidents last asked for."""
         values, before = self._values, self._order_states
         self._order_states = {name: order.state for name, order in values.state.live.items()}
         for name, order in values.state.live.items():
-            if order.robot and before.get(name) != order.state:
+            if order.robot and before.get(name) != order.state and not (
+                    self._mostly_digs and self._rng.random() > 2 * self._activity):
                 values.focus = order.robot
                 if PUBLIC[order.state] in self._watched and self._rng.random() < 0.8:
                     self._interrupt()
@@ -152,13 +153,15 @@ class RandomOperator:
         values, rng = self._values, self._rng
         values.focus = rng.choice((self._forgotten, *self._fleet.robots))
         is_full = len(values.state.live) >= self._backlog
-        if self._happens(self._order_hz * (0.15 if is_full else 1.0)):
+        if self._happens(self._order_hz * (0.15 if is_full or self._mostly_digs else 1.0)):
             self._plan({'submit': self._orders.draw() if rng.random() < 0.9
                         else values.several(self._orders.draw, 2)})
         if self._fleet.site.deep_lanes and self._happens(
                 0.1 if is_full or self._mostly_digs else 1.5):
             self._plan({'submit': self._orders.draw_by_load()})
-        if self._fleet.site.digging and self._happens(0.05 if values.state.ledger.named_by else 1):
+        has_loads_ordered = any(order.leg_kind == OrderKind.MOVE
+                                for order in values.state.live.values())
+        if self._fleet.site.digging and self._happens(0.2 if has_loads_ordered else 5):
             self._plan_digging()
         for robot in (values.robot(), self._forgotten):
             if robot and self._happens(0.15):
@@ -169,7 +172,7 @@ class RandomOperator:
         if self._happens(0.4):
             name = rng.choice((*QUERIES, 'why', 'why'))
             self._plan({'ask': {name: draw_question(values, name)}})
-        if self._happens(self._recovery_hz):
+        if self._happens(self._recovery_hz / self._activity):
             self._plan({'ask': {'recovery': {}}})
         if self._happens(self._action_hz):
             self._act()

@@ -17,7 +17,7 @@ from robot_swarm_orch.util.documents import Document
 LOADS = ('P', 'Q', 'R', 'S')
 TOOLS = ('fork', 'scan')
 
-_DURATION_S, _WITH_STORAGE_S = 30, 50
+_DURATION_S, _WITH_STORAGE_S, _WITH_DIGGING_S = 30, 50, 90
 _LONG_SHARE, _LONG_S = 0.03, 130  # long enough for stalls and for repetitions of orders
 # Far quicker than real robots, so that little CPU time goes into driving.
 _AGILE = {'speed_mps': 3.0, 'acceleration_mps2': 5.0, 'brake_mps2': 5.0, 'jerk_mps3': 50.0,
@@ -58,6 +58,8 @@ def _allow_digging(rng: Random, scenario: Document) -> None:
     """Let the fleet dig, and move the loads in lanes into one, so that they bury each other."""
     site, stock = scenario['site'], scenario['pallets']['stock']
     site['digging'] = True
+    if scenario['duration_s'] == _WITH_STORAGE_S:
+        scenario['duration_s'] = _WITH_DIGGING_S
     lanes = [lane['places'] for lane in site['deep_lanes'].values()]
     places = rng.choice(lanes)
     others = [place for lane in lanes for place in lane if place in stock and lane is not places]
