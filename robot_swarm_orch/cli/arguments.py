@@ -54,6 +54,11 @@ def a_positive(text: str) -> float:
     return _number(float, text, 1e-9, 1e7, 'a number above 0')
 
 
+def a_length(text: str) -> float:
+    """Read a length of at least 0 meters."""
+    return _number(float, text, 0.0, 1e7, 'a length of at least 0')
+
+
 def argument_type(parse: Callable[[str], Any], problem: str = '{error}') -> Callable[[str], Any]:
     """Return a `type` for argparse; it reports a ValueError of `parse` by the format `problem`."""
     def read(text: str) -> Any:

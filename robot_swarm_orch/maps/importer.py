@@ -39,6 +39,7 @@ OPEN_RMF, OPENTCS = 'open_rmf', 'opentcs'
 FORMATS = (SITE, MOVINGAI, NAV2_MAP, NAV2_ROUTE, LIF, OPEN_RMF, OPENTCS)
 _ROUNDED_M = 0.05  # spacings are multiples of this
 _GRIDS, _GRAPHS = (MOVINGAI, NAV2_MAP), (NAV2_ROUTE, LIF, OPEN_RMF, OPENTCS)
+_FOR_VEHICLES = (LIF, OPENTCS)  # whose vehicles may reject nodes that their layout lacks
 # Which formats have a use for an option; it is refused elsewhere, not forgotten.
 _USED_BY = {'name': (*_GRIDS, *_GRAPHS), 'spacing': _GRIDS, 'transform': (*_GRIDS, *_GRAPHS),
             'kind': (*_GRIDS, *_GRAPHS), 'inside': (NAV2_MAP,), 'scenario': (MOVINGAI,),
@@ -68,7 +69,7 @@ class ImportOptions:
     fleet: Tuple[Tuple[str, str], ...] = ()  # (robot type, radius [m] or Open-RMF fleet file)
     no_repair: bool = False  # nodes that are too close stay as they are
     max_speed: float = 0.0  # [m/s] of which Nav2's speed limits are percentages; 0: the default
-    lane_length: float = 0.0  # [m] of the parts into which long lanes are split; 0: they are not
+    lane_length: Optional[float] = None  # [m] of the parts of long lanes; 0: they stay whole
     keepout: Optional[str] = None     # Nav2 keep-out mask of an occupancy grid
     speed_mask: Optional[str] = None  # its Nav2 speed mask
     no_racks: bool = False  # lanes may pass between what looks like rack legs
@@ -153,9 +154,11 @@ def read_any(path, options: ImportOptions) -> Found:
     drawing = drawing.named(options.kind)
     name = options.name or _site_name(path)
     if kind in _GRAPHS:
+        is_whole = options.lane_length is None and (kind in _FOR_VEHICLES or options.no_repair)
         return Found(*site_mapping(with_fleets(drawing, options.fleet), name,
                                    options.footprint_radius, options.pose_error,
-                                   not options.no_repair, options.lane_length))
+                                   not options.no_repair,
+                                   0.0 if is_whole else options.lane_length))
     mapping = drawing.mapping(name, options.footprint_radius, options.pose_error)
     return Found(mapping, drawing.remarks, drawing.walls)
 

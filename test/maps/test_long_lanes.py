@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`--lane-length` adds nodes to long lanes, keeps their rules, and lets robots follow closer."""
+"""The import adds nodes to long lanes, keeps their rules, and lets robots follow closer."""
 
 import json
 from random import Random
@@ -118,6 +118,19 @@ def test_the_command_warns_when_the_site_loses_its_traffic_schedule(tmp_path, ca
     assert main(['map', 'import', str(path), '--lane-length', '3', '--out',
                  str(tmp_path / 'site.yaml')]) == 0
     assert 'gets no traffic schedule' in ''.join(capsys.readouterr())
+
+
+@pytest.mark.parametrize('length_m, flags, nodes', [
+    (15, [], 5), (15, ['--lane-length', '0'], 2), (15, ['--no-repair'], 2), (6, [], 2),
+    (60_000, [], 2)])  # the last would lose its traffic schedule
+def test_long_lanes_of_a_route_graph_are_split_by_default(tmp_path, length_m, flags, nodes):
+    path = graph(tmp_path, [point(0, 0, 0), point(1, length_m, 0), line(2, 0, 1), line(3, 1, 0)])
+    assert main(['map', 'import', str(path), *flags, '--out', str(tmp_path / 'site.yaml')]) == 0
+    assert len(load_site(tmp_path / 'site.yaml').node_names) == nodes
+
+
+def test_a_layout_for_vda5050_vehicles_keeps_its_nodes_by_default(tmp_path):
+    assert set(imported(tmp_path, SQUARE, None).mapping['nodes']) == set(SQUARE['nodes'])
 
 
 def test_a_map_in_millimeters_is_refused(tmp_path):

@@ -13,7 +13,7 @@ import sys
 from textwrap import shorten
 
 from robot_swarm_orch.about import resolve_pages
-from robot_swarm_orch.cli.arguments import a_count, a_positive, argument_type
+from robot_swarm_orch.cli.arguments import a_count, a_length, a_positive, argument_type
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.cli.sites.added_places import add_places
 from robot_swarm_orch.cli.sites.map_editor import add_edit
@@ -31,6 +31,7 @@ from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.drawing import KINDS, read_point, read_rule, Transform
 from robot_swarm_orch.maps.findings import numbered
 from robot_swarm_orch.maps.fitting_radius import read_with_fitting_radius
+from robot_swarm_orch.maps.graph.long_lanes import LANE_LENGTH_M
 from robot_swarm_orch.maps.importer import (
     format_of, FORMATS, ImportOptions, OPEN_RMF, read_any, SITE, written)
 from robot_swarm_orch.maps.lif_export import lif_document, not_exported, reimport_note
@@ -173,9 +174,10 @@ def _add_reading(act, is_check=False):
         'its Open-RMF fleet adapter, such as graph_0=0.3; may be repeated')
     add('--no-repair', action='store_true', help='for a graph: reject nodes that are too close '
         'instead of merging or moving them')
-    add('--lane-length', type=a_positive, default=0.0, metavar='METERS',
+    add('--lane-length', type=a_length, metavar='METERS',
         help='for a graph: split long straight lanes into parts of at least this length, so that '
-        'robots can follow each other (default: no split)')
+        f'robots can follow each other; 0: do not (default: {LANE_LENGTH_M:g} for Open-RMF and '
+        'GeoJSON, else 0)')
     add('--max-speed', type=a_positive, default=0.0, metavar='MPS',
         help='for a GeoJSON file: the speed that its percentage limits refer to, in m/s (default: '
         'that of a default robot)')

@@ -3,7 +3,7 @@
 """The steps from a graph in the map frame to the mapping of a site file."""
 
 from dataclasses import replace
-from typing import List, NamedTuple, Set, Tuple
+from typing import List, NamedTuple, Optional, Set, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import allow_tight_curves
@@ -13,7 +13,8 @@ from robot_swarm_orch.maps.graph.doors import (
     add_drawn_doorways, add_named_doorways, door_remarks)
 from robot_swarm_orch.maps.graph.editor import GraphEditor
 from robot_swarm_orch.maps.graph.levels import side_by_side
-from robot_swarm_orch.maps.graph.long_lanes import split_long_lanes
+from robot_swarm_orch.maps.graph.long_lanes import (
+    is_worth_splitting, LANE_LENGTH_M, split_long_lanes)
 from robot_swarm_orch.maps.graph.reachability import drivable, lift_stops
 from robot_swarm_orch.maps.graph.site_keys import site_keys
 from robot_swarm_orch.maps.graph.spacing import repair_spacing
@@ -27,11 +28,13 @@ _NO_TURN_RETRIES = 20
 
 
 def site_mapping(drawing: Drawing, name: str, radius_m: float, pose_error_m: float,
-                 repair: bool = True, lane_length_m: float = 0.0) -> Tuple[Document, List[str]]:
+                 repair: bool = True,
+                 lane_length_m: Optional[float] = 0.0) -> Tuple[Document, List[str]]:
     """
     Return the site of a graph and all remarks.
 
-    radius_m: of robots whose type has no size. lane_length_m: see `long_lanes.py`; 0: no split.
+    radius_m: of robots whose type has no size.
+    lane_length_m: see `long_lanes.py`; 0: no split; None: the usual length, where that helps.
     """
     drawing = mended(side_by_side(drawing))
     if drawing.levels or any(rules.types for rules in drawing.lane_rules.values()):
@@ -43,6 +46,8 @@ def site_mapping(drawing: Drawing, name: str, radius_m: float, pose_error_m: flo
     if repair and editor.drawing.streets:
         repair_spacing(editor)
     whole = _written(editor, name, radius_m, repair)
+    if lane_length_m is None and is_worth_splitting(editor):
+        lane_length_m = LANE_LENGTH_M
     if not lane_length_m:
         return whole.mapping, whole.remarks + whole.concessions
     remark = split_long_lanes(editor, lane_length_m)
