@@ -41,3 +41,12 @@ def test_an_order_may_wait_unlisted_only_while_a_robot_works_or_charges(body_at,
     for time_s in range(120):
         checker.feed(time_s, {'waits': 0, 'other': 1}, ['other'], [body_at(time_s)])
     assert bool(checker.violations) == is_found
+
+
+@pytest.mark.parametrize('speed_mps, is_found', [(0.0, True), (1.0, False)])
+def test_work_on_an_order_that_may_be_for_later_is_progress(speed_mps, is_found):
+    checker = AttentionChecker(0.0)
+    for time_s in range(120):
+        checker.feed(time_s, {'waits': 0, 'other': 1}, [],
+                     [Body((speed_mps * time_s, 0.0), 0.5, 'other')], later=['other'])
+    assert checker.unlisted == ['waits'] and bool(checker.violations) == is_found

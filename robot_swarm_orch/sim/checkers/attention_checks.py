@@ -32,21 +32,27 @@ class AttentionChecker(Checker):
         """Begin when people have stopped acting."""
         self._progress_s = start_s
         self._orders: Set[str] = set()
+        self._due: Set[str] = set()
         self._seen: Set[Tuple[str, Hashable]] = set()
         self._bodies: Dict[int, Body] = {}
         self.unlisted: Sequence[str] = ()
 
     def feed(self, time_s: float, stages: Mapping[str, Hashable], listed: Collection[str],
-             bodies: Sequence[Body]) -> None:
-        """Take the open orders that are due, each with how far it is, and those on the list."""
+             bodies: Sequence[Body], later: Collection[str] = ()) -> None:
+        """
+        Take the open orders, each with how far it is, and those on the list.
+
+        later: orders that may be waiting for a later time. Work on them is progress too.
+        """
         if not self._bodies:  # later repetitions of a schedule would never let the fleet rest
             self._orders = set(stages)
+            self._due = self._orders.difference(later)
         reached = {(name, stages.get(name)) for name in self._orders}
         if not reached <= self._seen or self._have_advanced(bodies) or not self._seen:
             self._progress_s = time_s
         self._seen |= reached
         self._bodies = {**dict(enumerate(bodies)), **self._bodies}
-        self.unlisted = sorted(self._orders.intersection(stages).difference(listed))
+        self.unlisted = sorted(self._due.intersection(stages).difference(listed, later))
         if self.unlisted and time_s - self._progress_s > QUIET_S:
             self.report(time_s, f'{UNLISTED} nothing has happened since {self._progress_s:.1f} s, '
                         f'and the list of what needs a person lacks {", ".join(self.unlisted)}',

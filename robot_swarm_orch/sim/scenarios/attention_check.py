@@ -36,11 +36,11 @@ class HandsOff:
             world, state, later = fleet.world, leader.state, _for_later(leader, fleet.now_s)
             self.checker.feed(
                 fleet.now_s, {name: (order.leg, order.state, order.robot)
-                              for name, order in state.live.items() if name not in later},
+                              for name, order in state.live.items()},
                 {order for row in rows_of(fleet.picture()) for order in row.orders},
                 [Body((world.x[robot.index], world.y[robot.index]), world.battery[robot.index],
                       state.robots[name].order_id if name in state.robots else '')
-                 for name, robot in fleet.robots.items()])
+                 for name, robot in fleet.robots.items()], later)
             self.is_over = not self.checker.unlisted or bool(self.checker.violations)
         self.is_over |= fleet.now_s > self._start_s + HANDS_OFF_MAX_S
 
