@@ -114,6 +114,14 @@ def test_buried_loads_rotate_without_a_time_out_and_no_dig_blocks_a_drop():
     assert 'F1' not in dict(map(reversed, run.drops))
 
 
+def test_two_digs_that_make_each_other_needless_are_not_both_canceled():
+    run = DigRun([fetch('P', 'rack_1'), fetch('Q', 'A3'), fetch('R', 'A2')],
+                 {'A2': 'P', 'A3': 'R', 'rack_1': 'Q'}, 2,
+                 events=[{'at_s': 0.5, 'pause': name, 'for_s': 12} for name in ('r1', 'r2')])
+    run.run.advance(11)
+    assert State.WAITING in run.digs.values() and len(run.digs) <= 2
+
+
 def test_two_lanes_are_not_dug_into_each_other():
     run = DigRun([fetch('Q'), fetch('S')], {'A2': 'P', 'A3': 'Q', 'B2': 'R', 'B3': 'S'}).passed()
     assert len(run.digs) == 2

@@ -34,9 +34,10 @@ class Dig(Phase):
         if not (digging.open or digging.due):
             return []
         due, digging.due = digging.due, {}
+        replaced: Set[str] = set()
         proposals = self.each([live[one] for one in sorted(digging.open)
                                if one not in claims.orders],
-                              lambda dig: self._look_after(dig, claims))
+                              lambda dig: self._look_after(dig, claims, replaced))
         waiting = self.fleet.queue.oldest_first(
             one for one in due if one in self.state.waiting and one not in claims.robots.values())
         served: Set[str] = set()
@@ -62,23 +63,32 @@ class Dig(Phase):
         claims.loads['slot', place] = order.order_id
         return [events.OrderPlaced(dig, content_digest(dig))]
 
-    def _look_after(self, dig: OrderRecord, claims: Claims) -> Proposals:
-        if dig.state in (State.WAITING, State.TO_PICK) and not (
-                dig.is_cancelled or self._is_needed(dig)):
-            return [events.OrderCancelled(dig.order_id, DIGGING)]
+    def _look_after(self, dig: OrderRecord, claims: Claims, replaced: Set[str]) -> Proposals:
+        """Cancel or redirect a dig; replaced: those that this round leaves to other orders."""
+        has_begun = dig.source or dig.is_rescue or dig.state not in (State.WAITING, State.TO_PICK)
+        if not (has_begun or dig.is_cancelled):
+            if not self._is_in_the_way(dig):
+                return [events.OrderCancelled(dig.order_id, DIGGING)]
+            # One at a time, because the other order may be able only thanks to another dig.
+            if not replaced and self._has_other_remover(dig):
+                replaced.add(dig.order_id)
+                return [events.OrderCancelled(dig.order_id, DIGGING)]
         return self._redirect(dig, claims) + (
             self._tie_to_load(dig) if dig.state in saga.CARRYING else [])
 
-    def _is_needed(self, dig: OrderRecord) -> bool:
-        """Return whether the load is still in the way; one that has left its slot goes on."""
-        digging, place = self.fleet.digging, dig.place('pick')
-        cause = self.state.live.get(digging.open[dig.order_id])
-        if dig.source or dig.is_rescue:
-            return True
+    def _is_in_the_way(self, dig: OrderRecord) -> bool:
+        """Return whether the load of a dig still keeps its cause waiting."""
+        cause = self.state.live.get(self.fleet.digging.open[dig.order_id])
+        place = dig.place('pick')
         return bool(self.view.site.digging and cause and cause.state == State.WAITING
                     and place in self.view.graph.in_the_way(cause)
-                    and not why_absent(self.state.ledger, dig, place)
-                    and (dig.robot or not digging.remover(cause, place, dig.order_id)))
+                    and not why_absent(self.state.ledger, dig, place))
+
+    def _has_other_remover(self, dig: OrderRecord) -> bool:
+        """Return whether another order can remove the load of a dig that has no robot yet."""
+        digging = self.fleet.digging
+        cause = self.state.live[digging.open[dig.order_id]]
+        return not dig.robot and bool(digging.remover(cause, dig.place('pick'), dig.order_id))
 
     def _redirect(self, dig: OrderRecord, claims: Claims) -> Proposals:
         """Choose another free place for a dig that is held because its own cannot be used."""
