@@ -9,6 +9,7 @@ from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingP
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.containment import WorkingOn
+from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.types import OrderKind
 
 _LOW_LOAD = 0.4  # idle robots top up while less than this share of the fleet works
@@ -31,14 +32,21 @@ class Charge(Phase):
         may_top_up = [name for name in idle
                       if self.view.has_idled(name) and not fleet.appointments.stays(name)
                       ] if round_.load < _LOW_LOAD and self.view.config.top_up_below else []
-        begun = [order for order in self.view.running()  # sequences, at a leg that charges
-                 if order.leg and order.leg_kind == OrderKind.CHARGE and not order.place('drop')
-                 and self.view.is_working(order.robot)]
+        begun = list(filter(self._awaits_charger, self.view.running()))
         wanted = self.each([*begun, *queue.oldest_first(queue.held_to_charge)],
                            lambda order: [fleet.charging.chargers_for(order)])
         needed = fleet.starts.energy.charge_for(queue.backlog.least_tail_s())
         return fleet.charging.decide(idle, round_.charge_targets, needed, wanted, may_top_up,
                                      claims.detained.keys() - claims.early)
+
+    def _awaits_charger(self, order: OrderRecord) -> bool:
+        """Return whether an order has a robot that is to charge, but no charger."""
+        if (order.leg_kind != OrderKind.CHARGE or order.place('drop')
+                or not self.view.is_working(order.robot)):
+            return False
+        charging = self.fleet.charging
+        return bool(order.leg) or all(charging.why_no_charging(order, charger, ())
+                                      for charger in charging.chargers_for(order))
 
 
 class ChargeNearest(Phase):
