@@ -306,7 +306,8 @@ class _Round:
             return True
         others = {charger: holder for charger, holder in self._holders.items() if holder != robot}
         charger = forecast.best(robot, [
-            charger for charger, holder in others.items() if holder not in self._plan.busy
+            charger for charger, holder in others.items()
+            if (holder not in self._plan.busy or self._yields_return(holder, robot))
             and not (forecast.health.is_failing(holder) and forecast.health.has_failed(
                 charger, robot))])
         if not charger and is_endangered and (others or self._charging_by_order):
@@ -318,6 +319,12 @@ class _Round:
         if charger:
             self._vacate(charger, others[charger], robot)
         return bool(charger)
+
+    def _yields_return(self, holder: str, robot: str) -> bool:
+        """Return whether a robot that has made way leaves its charger to a much emptier one."""
+        battery = self._view.battery
+        return self._view.may_return(holder) and battery(holder) >= max(
+            self._config.charge_below, battery(robot) + _USUAL_LEAD)
 
     def _is_about_to_leave(self, holder: str) -> bool:
         """Return whether a robot has enough sooner than it could come back for a second turn."""
