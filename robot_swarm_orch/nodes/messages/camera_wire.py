@@ -24,6 +24,7 @@ from sensor_msgs.msg import CameraInfo, CompressedImage, Image as ImageMsg
 
 SIDE_MAX_PX = 8192
 
+_BYTE = np.dtype(np.uint8)
 # Type and unit [m] of the encodings of depth images (REP 118).
 _DEPTHS = {'16UC1': ('u2', 1e-3), 'mono16': ('u2', 1e-3), '32FC1': ('f4', 1.0)}
 # How many coefficients OpenCV takes, by ROS's name of the model.
@@ -77,24 +78,25 @@ def read_image(msg: ImageMsg) -> Image:
     if known is None:
         refuse(msg, 'encoding', f'{msg.encoding[:40]!r} is not one of {", ".join(ENCODINGS)}; '
                'convert it in the camera driver (image_proc, v4l2_camera: output_encoding)')
-    shape = (msg.height, msg.width) if known[0] == 1 else (msg.height, msg.width, known[0])
-    return Image(_rows(msg, known[0]).reshape(shape), msg.encoding, seconds_of(msg.header.stamp))
+    return Image(_pixels(msg, _BYTE, known[0]), msg.encoding, seconds_of(msg.header.stamp))
 
 
-def _rows(msg: ImageMsg, pixel_bytes: int) -> np.ndarray:
-    """Return the bytes of each row of an image, without padding."""
-    height, width, encoding, step = msg.height, msg.width, msg.encoding, msg.step
-    pixels = np.frombuffer(msg.data, dtype=np.uint8)
+def _pixels(msg: ImageMsg, kind: np.dtype, channels: int = 1) -> np.ndarray:
+    """Return the pixels of an image, without the padding of its rows."""
+    height, width, encoding, step, data = msg.height, msg.width, msg.encoding, msg.step, msg.data
+    pixel_bytes = kind.itemsize * channels
     if not (1 <= height <= SIDE_MAX_PX and 1 <= width <= SIDE_MAX_PX):
         refuse(msg, 'height',
                f'{width} x {height} pixels; each side must be 1 to {SIDE_MAX_PX}')
     if step < width * pixel_bytes:
         refuse(msg, 'step', f'{step} bytes per row cannot hold {width} pixels of {encoding}')
-    if len(pixels) < step * height:
-        refuse(msg, 'data', f'{len(pixels)} bytes; {width} x {height} {encoding} in rows of '
+    if len(data) < step * height:
+        refuse(msg, 'data', f'{len(data)} bytes; {width} x {height} {encoding} in rows of '
                f'{step} bytes needs {step * height}')
-    return np.ascontiguousarray(
-        pixels[:step * height].reshape(height, step)[:, :width * pixel_bytes])
+    axes = 2 if channels == 1 else 3
+    pixels = np.ndarray((height, width, channels)[:axes], kind, data, 0,
+                        (step, pixel_bytes, kind.itemsize)[:axes])
+    return pixels if step == width * pixel_bytes else pixels.copy()
 
 
 def read_depth_bytes(data: bytes) -> Tuple[DepthImage, str]:
@@ -105,7 +107,7 @@ def read_depth_bytes(data: bytes) -> Tuple[DepthImage, str]:
                'millimeters, or 32FC1 in meters')
     code, unit_m = _DEPTHS[msg.encoding]
     kind = np.dtype(('>' if msg.is_bigendian else '<') + code)
-    return (DepthImage(_rows(msg, kind.itemsize).view(kind), unit_m, seconds_of(msg.header.stamp)),
+    return (DepthImage(_pixels(msg, kind), unit_m, seconds_of(msg.header.stamp)),
             msg.header.frame_id)
 
 

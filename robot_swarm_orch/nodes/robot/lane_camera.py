@@ -58,7 +58,8 @@ def _evaluate(frame: Frame, geometry: Geometry, seen: Optional[Odometry],
         image = replace(frame.decode(), geometry=geometry)
     except WireError as error:
         return _Result(SafetyDetail.REJECTED(fault=str(error)))
-    trouble, model = why_blind(image), ladder.watch.model
+    model = ladder.watch.model
+    trouble = why_blind(image, model.shrink(image))
     if trouble:
         return _Result(trouble)
     return _Result('', image, ladder.look(image, seen), model.inference_s)

@@ -8,9 +8,10 @@ the model's description, its metadata, the family that its outputs belong to, an
 """
 
 from dataclasses import replace
+from functools import lru_cache, partial
 from math import isfinite
 from pathlib import Path
-from typing import Any, Callable, List, Mapping, Sequence, Tuple, Union
+from typing import Any, Callable, List, Mapping, Optional, Sequence, Tuple, Union
 import zlib
 
 import numpy as np
@@ -24,6 +25,7 @@ from robot_swarm_orch.perception.onboard.model_input import ModelInput
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.output_decoding import head_of, OutputDecoder
 from robot_swarm_orch.perception.onboard.published_heads import published_head, PublishedHead
+from robot_swarm_orch.perception.onboard.sharp_scene import COLUMNS_MAX
 from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.types import Image
 
@@ -63,6 +65,7 @@ class Detector:
         told = replace(told, detects=_spelled(told.detects))
         self.inference_s = 0.0
         self.faint: List[Thing] = []
+        self._stated_geometry = lru_cache(1)(partial(geometry_of, options.mount))
         self._input = ModelInput(session, path, told.input_px or _side_in(about))
         self._head = self._head_for(self._run(), told.head, about)
         usual = getattr(self._head, 'usual', Description(head=self._head.kind))
@@ -104,14 +107,21 @@ class Detector:
         """Return an image as the model will see it."""
         return self._input.fit(image)
 
+    def shrink(self, image: Image) -> Optional[Image]:
+        """Return the model's input for `why_blind`, if that can use it; `look` then reuses it."""
+        letterbox, settings = self._input.letterbox, self.settings
+        if settings.fit != 'center' or settings.zoom or letterbox.columns > COLUMNS_MAX:
+            return None
+        return letterbox.fit(image)
+
     def look(self, image: Image, zooms: bool = False) -> List[Thing]:
         """
         Return what is in an image, the nearest first; ConfigError on odd outputs.
 
         zooms: look only at the far lane, where people then have more pixels.
         """
-        high, wide = np.shape(image.pixels)[:2]
-        geometry = image.geometry or geometry_of(self.options.mount, wide, high)
+        high, wide = image.pixels.shape[:2]
+        geometry = image.geometry or self._stated_geometry(wide, high)
         left, top, right, low = geometry.lane_window(wide, high) if zooms else (0, 0, wide, high)
         self._input.fill(replace(image, pixels=image.pixels[top:low, left:right]) if zooms
                          else image)
@@ -126,9 +136,9 @@ class Detector:
                                                  self.settings.overlap):
             if (label := self._label(number)) in self._wanted:
                 x0, y0, x1, y1 = self._input.letterbox.in_image(box)
-                thing = geometry.thing(label, sure, (x0 + left, y0 + top, x1 + left, y1 + top),
-                                       wide, high)
-                things.append(replace(thing, may_be_nearer=y1 > _CUT_OFF * (low - top)))
+                things.append(geometry.thing(
+                    label, sure, (x0 + left, y0 + top, x1 + left, y1 + top), wide, high,
+                    y1 > _CUT_OFF * (low - top)))
         things.sort(key=lambda thing: thing.ahead_m)
         self.faint = [thing for thing in things if thing.sure < threshold]
         return [thing for thing in things if thing.sure >= threshold]

@@ -10,6 +10,7 @@ import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.perception.onboard.image_detail import has_detail
+from robot_swarm_orch.perception.onboard.sharp_scene import is_sharp_scene
 from robot_swarm_orch.types import Image, Odometry
 
 # An image this dark, this bright, or this even everywhere shows nothing [of 255].
@@ -26,9 +27,16 @@ _BUFFERS = 4
 _MOVES_MPS, _TURNS_RADPS = 0.1, 0.1
 
 
-def why_blind(image: Image) -> str:
-    """Return why an image shows nothing of the way, '' if it does; pass it unscaled."""
+def why_blind(image: Image, shrunk: Optional[Image] = None) -> str:
+    """
+    Return why an image shows nothing of the way, '' if it does; pass it unscaled.
+
+    shrunk: what a model's `shrink` made of it. Most scenes are recognized in that alone.
+    """
     pixels = image.pixels
+    if shrunk is not None and len(pixels) >= max(_ROWS, len(shrunk.pixels)) and is_sharp_scene(
+            shrunk.pixels):
+        return ''
     if min(pixels.shape[:2]) < _SIDE_MIN_PX:
         return f'too small: each side needs at least {_SIDE_MIN_PX} pixels'
     rows, columns = min(pixels.shape[0], _ROWS), min(pixels.shape[1], _COLUMNS)

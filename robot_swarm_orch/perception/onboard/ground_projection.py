@@ -49,6 +49,10 @@ class Thing:
     left_m: float = 0.0
     may_be_nearer: bool = False
 
+    def placed(self, ahead_m: float, right_m: float, left_m: float) -> 'Thing':
+        """Return the same thing at another place."""
+        return Thing(self.label, self.sure, self.box, ahead_m, right_m, left_m, self.may_be_nearer)
+
 
 class Lens(NamedTuple):
     """A calibration in shares of the image's width and height, so it holds for scaled images."""
@@ -134,19 +138,22 @@ class Geometry(NamedTuple):
 
     def rays(self, shares: Points) -> Points:
         """Return the directions of points of the image, in the robot's frame."""
-        return [[a * x + b * y + c for a, b, c in self.pose.axes]
+        (xx, xy, xz), (yx, yy, yz), (zx, zy, zz) = self.pose.axes
+        return [[xx * x + xy * y + xz, yx * x + yy * y + yz, zx * x + zy * y + zz]
                 for x, y in self.lens.rays(shares)]
 
-    def thing(self, label: str, sure: float, box: Sequence[float], wide: int, high: int) -> Thing:
+    def thing(self, label: str, sure: float, box: Sequence[float], wide: int, high: int,
+              may_be_nearer: bool = False) -> Thing:
         """Return a thing by its box in an image: it stands where the lower edge of that is."""
         x0, y0, x1, y1 = box
         first, last, low = max(0.0, x0) / wide, min(1.0, x1 / wide), min(1.0, y1 / high)
         middle = 0.5 * (first + last)
-        rays = self.rays(((first, low), (last, low), (middle, low), (middle, max(0.0, y0) / high)))
-        if min(ray[0] for ray in rays) <= 1e-6:  # beside or below the lens
+        (left_x, left, _), (right_x, right, _), (foot_x, _, foot), (head_x, _, head) = self.rays(
+            ((first, low), (last, low), (middle, low), (middle, max(0.0, y0) / high)))
+        if min(left_x, right_x, foot_x, head_x) <= 1e-6:  # beside or below the lens
             return Thing(label, sure, (x0, y0, x1, y1), max(1e-3, self.pose.position[0]), -1.0,
-                         1.0)
-        (left, _), (right, _), (_, foot), (_, head) = ((y / x, z / x) for x, y, z in rays)
+                         1.0, may_be_nearer)
+        left, right, foot, head = left / left_x, right / right_x, foot / foot_x, head / head_x
         x_m, y_m, height_m = self.pose.position
         away_m = height_m / -foot if foot < -1e-6 else inf
         if label == PERSON and head > 0.0 and height_m < _TALLEST_M:
@@ -157,9 +164,9 @@ class Geometry(NamedTuple):
         depth_m = self._depth_m(right, left)
         away_m = depth_m if depth_m <= _DEPTH_TRUST * away_m else away_m
         if away_m == inf:
-            return Thing(label, sure, (x0, y0, x1, y1))
+            return Thing(label, sure, (x0, y0, x1, y1), may_be_nearer=may_be_nearer)
         return Thing(label, sure, (x0, y0, x1, y1), x_m + away_m, y_m + right * away_m,
-                     y_m + left * away_m)
+                     y_m + left * away_m, may_be_nearer)
 
     def lane_window(self, wide: int, high: int) -> Tuple[int, int, int, int]:
         """Return left, top, right and bottom of the part of an image with the far lane [px]."""

@@ -9,7 +9,7 @@ than its noise explains, and fine detail in proportion to the coarse. A bare flo
 wall has too little of either, and is recognized by the one long edge between them.
 """
 
-from typing import Callable
+from typing import List
 
 import cv2
 import numpy as np
@@ -28,47 +28,59 @@ _MARGIN_SHARE = 1 / 16
 # The bars around a letterboxed image are this dark [of 255], and no wider than this share.
 _BAR, _BAR_SHARE = 20, 0.25
 
+_SECOND_DIFFERENCE = np.array((1.0, -2.0, 1.0), np.float32)
+# Applied one after another, these blurs take away the fine, the middle and the coarse band.
+_BLURS = [cv2.getGaussianKernel(size, deviation, cv2.CV_32F)
+          for size, deviation in ((3, 0.0), (5, 0.0), (11, 2.0))]
+
 
 def has_detail(pixels: np.ndarray) -> bool:
     """Return whether an image (rows, columns, channels), about 96 x 128, shows a scene."""
     channels = (1, 0, 2) if pixels.shape[2] >= 3 else (0,)  # green has the least noise
-    # Most images have no bars, so only their outermost lines are read; bytes are quickest at that.
-    green, (rows, columns) = pixels.tobytes()[channels[0]::pixels.shape[2]], pixels.shape[:2]
-    inner = pixels[_inside_frame(rows, lambda row: green[row * columns:(row + 1) * columns]),
-                   _inside_frame(columns, lambda column: green[column::columns])]
+    green = pixels[..., channels[0]]
+    inner = pixels[_inside_frame(green), _inside_frame(green.T)]
     return any(_has_detail(inner[..., channel].astype(np.float32)) for channel in channels)
 
 
-def _inside_frame(size: int, line: Callable[[int], bytes]) -> slice:
-    """Return the rows or columns without margins and black bars, whose edges are no scene."""
-    depths = range(int(_BAR_SHARE * size) + 1)
-    bars = (next((depth for depth in depths if max(line(abs(edge - depth))) > _BAR), 0)
-            for edge in (0, size - 1))
-    first, last = (max(int(_MARGIN_SHARE * size), bar + (bar > 0)) for bar in bars)
+def _inside_frame(lines: np.ndarray) -> slice:
+    """Return the rows without margins and black bars, whose edges are no scene."""
+    size = len(lines)
+    first = last = int(_MARGIN_SHARE * size)
+    if min(lines.item(0, 0), lines.item(-1, -1)) <= _BAR:  # most images have no bars
+        first, last = max(first, _bar_depth(lines)), max(last, _bar_depth(lines[::-1]))
     return slice(first, size - last) if size - first - last >= 8 * _BORDER_PX else slice(size)
+
+
+def _bar_depth(lines: np.ndarray) -> int:
+    """Return how many rows a black bar at the top takes, with its blurred edge; 0 without one."""
+    depth = next((depth for depth in range(int(_BAR_SHARE * len(lines)) + 1)
+                  if max(lines[depth].tobytes()) > _BAR), 0)
+    return depth + (depth > 0)
 
 
 def _has_detail(channel: np.ndarray) -> bool:
     rows, columns = channel.shape[0] // 2, channel.shape[1] // 2
     channel = channel[:2 * rows, :2 * columns]
     # This filter passes little of a scene; it has the gain 6, and a mean is 0.8 deviations.
-    noise = cv2.norm(cv2.Sobel(channel, -1, 2, 2), cv2.NORM_L1) / (4.8 * channel.size)
-    half = cv2.resize(channel, (columns, rows), interpolation=cv2.INTER_AREA)
-    soft = cv2.GaussianBlur(half, (3, 3), 0)
-    softer = cv2.GaussianBlur(soft, (5, 5), 0)
-    if _peak(soft, softer) > _DETAIL + _NOISE_SHARE * noise:
-        coarse = _peak(softer, cv2.GaussianBlur(softer, (11, 11), 2.0))
-        if _peak(half, soft) ** 2 - noise ** 2 > (_SHARP * coarse) ** 2:
-            return True
+    noise = cv2.norm(cv2.sepFilter2D(channel, -1, _SECOND_DIFFERENCE, _SECOND_DIFFERENCE),
+                     cv2.NORM_L1) / (4.8 * channel.size)
+    levels = np.empty((1 + len(_BLURS), rows, columns), np.float32)
+    half = level = cv2.resize(channel, (columns, rows), levels[0], interpolation=cv2.INTER_AREA)
+    for number, blur in enumerate(_BLURS, 1):
+        level = cv2.sepFilter2D(level, -1, blur, blur, levels[number])
+    fine, middle, coarse = _peaks(levels[:-1] - levels[1:])
+    if middle > _DETAIL + _NOISE_SHARE * noise and fine ** 2 - noise ** 2 > (_SHARP * coarse) ** 2:
+        return True
     return _has_long_edge(half.mean(axis=1))
 
 
-def _peak(one: np.ndarray, other: np.ndarray) -> float:
-    """Return the difference of two images that only their strongest pixels exceed."""
-    band = cv2.absdiff(one, other)[_BORDER_PX:-_BORDER_PX, _BORDER_PX:-_BORDER_PX].ravel()
-    rank = int((1.0 - _PEAK_SHARE) * len(band))
-    band.partition(rank)
-    return float(band[rank])
+def _peaks(bands: np.ndarray) -> List[float]:
+    """Return for each band the magnitude that only its strongest pixels exceed."""
+    inner = np.abs(bands[:, _BORDER_PX:-_BORDER_PX, _BORDER_PX:-_BORDER_PX]).reshape(
+        len(bands), -1)
+    rank = int((1.0 - _PEAK_SHARE) * inner.shape[1])
+    inner.partition(rank)
+    return list(inner[:, rank].tolist())
 
 
 def _has_long_edge(rows: np.ndarray) -> bool:

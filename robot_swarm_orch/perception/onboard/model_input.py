@@ -24,7 +24,7 @@ _SIDE_MIN_PX = 32
 
 
 class ModelInput:
-    """The buffers of one model. `feed` is for its session, and blank until `fill`."""
+    """The buffers of one model. `feed` is for its session, and blank until `prepare`."""
 
     def __init__(self, session: Any, path: object, side_px: int):
         """Check the inputs; side_px: the longer side, if the model takes any size."""
@@ -49,6 +49,7 @@ class ModelInput:
         self._fit, self._order = 'center', 1
         self._scale = self._shift = None
         self._allocate(*sides)
+        self.feed[self._name].fill(0)
 
     def prepare(self, settings: Description) -> None:
         """Set how images are fitted and scaled."""
@@ -60,9 +61,12 @@ class ModelInput:
         self._allocate(self.letterbox.rows, self.letterbox.columns)
 
     def _allocate(self, rows: int, columns: int) -> None:
-        self.letterbox: Letterbox = Letterbox(rows, columns, fit=self._fit)
         shape = (1, 3, rows, columns) if self._is_planar else (1, rows, columns, 3)
         self.feed: Dict[str, np.ndarray] = {self._name: np.zeros(shape, self._type)}
+        # A model that takes RGB bytes reads the letterbox's own buffer.
+        self._is_direct = self._type is np.uint8 and not self._is_planar and self._order == 1
+        self.letterbox: Letterbox = Letterbox(
+            rows, columns, self.feed[self._name][0] if self._is_direct else None, self._fit)
         for mask in self._masks:
             self.feed[_MASK] = np.ones([side if isinstance(side, int) else ours for side, ours
                                         in zip(mask, (1, rows, columns))], np.int64)
@@ -85,6 +89,8 @@ class ModelInput:
     def fill(self, image: Image) -> None:
         """Bring an image into `feed`."""
         self.fit(image)
+        if self._is_direct:
+            return
         pixels, target = self.letterbox.pixels[..., ::self._order], self.feed[self._name][0]
         target[:] = pixels.transpose(2, 0, 1) if self._is_planar else pixels
         if self._scale is not None:

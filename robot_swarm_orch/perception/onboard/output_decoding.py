@@ -27,6 +27,8 @@ NO_PIXELS = 8.0
 _ROUNDING = 0.02
 # On a blank image, class scores reach this value for less than this share of the anchors.
 _FAINT = 0.1
+# NumPy is slow to reduce many short rows, so outputs with so few values for a box are transposed.
+_SHORT_ROW = 16
 
 Box = Tuple[float, float, float, float]
 """Left, top, right and bottom [px]."""
@@ -68,8 +70,10 @@ class OutputDecoder:
         rows, layout = output[0].T if self._is_turned else output[0], self._layout
         if not len(rows):
             return []
+        if rows.shape[1] <= _SHORT_ROW:
+            rows = np.asfortranarray(rows)
         scores, by_class = self._scores(rows)
-        keep = np.flatnonzero(scores >= sure)
+        keep, = (scores >= sure).nonzero()
         if not len(keep):
             return []
         self._check_units(rows)
@@ -152,7 +156,7 @@ def without_doubles(boxes: List[List[float]], scores: List[float], classes: List
     apart = [(x + _APART_PX * number, y, wide, high)
              for (x, y, wide, high), number in zip(corners, classes)]
     found = []
-    for index in np.ravel(cv2.dnn.NMSBoxes(apart, scores, sure, overlap)).tolist():
+    for index in np.asarray(cv2.dnn.NMSBoxes(apart, scores, sure, overlap)).ravel().tolist():
         x, y, wide, high = corners[index]
         found.append(Found(classes[index], scores[index], (x, y, x + wide, y + high)))
     return found

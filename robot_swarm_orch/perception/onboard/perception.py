@@ -59,7 +59,8 @@ class LaneModel:
               f'{[(o.name, o.shape) for o in outputs]}')
         self._outputs = [outputs[0].name]
         self._buffer = np.empty((1, self.rows, self.columns, 3), np.uint8)
-        self._letterbox = Letterbox(self.rows, self.columns, self._buffer[0])
+        # Below a factor of 2, interpolating reads every pixel too, in a fraction of the time.
+        self._letterbox = Letterbox(self.rows, self.columns, self._buffer[0], averages_from=2.0)
         self._feed = {self._input: self._buffer}
         self.inference_s = 0.0
         for _ in range(_WARM_UPS):
@@ -67,6 +68,10 @@ class LaneModel:
 
     def fit(self, image: Image) -> Image:
         """Return an image as the model will see it."""
+        return self._letterbox.fit(image)
+
+    def shrink(self, image: Image) -> Optional[Image]:
+        """Return the model's input for `why_blind`; inference on this image then reuses it."""
         return self._letterbox.fit(image)
 
     def blocked_probability(self, image: Image) -> float:

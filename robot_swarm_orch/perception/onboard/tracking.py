@@ -8,7 +8,7 @@ proportion to how long it has been seen, so a flicker does not free the lane and
 is soon forgotten. Detections below the threshold start no track, but keep one alive.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from math import cos, sin
 from typing import List, Sequence
 
@@ -49,8 +49,7 @@ class _Track:
         y_m = then.y_m - pose.y_m + s * thing.ahead_m + c * middle_m
         c, s = cos(pose.yaw_rad), sin(pose.yaw_rad)
         left_m = c * y_m - s * x_m
-        return replace(thing, ahead_m=c * x_m + s * y_m, right_m=left_m - half_m,
-                       left_m=left_m + half_m)
+        return thing.placed(c * x_m + s * y_m, left_m - half_m, left_m + half_m)
 
 
 def _middle_m(thing: Thing) -> float:
@@ -58,19 +57,19 @@ def _middle_m(thing: Thing) -> float:
 
 
 def _mismatch(known: Thing, new: Thing) -> float:
-    """Return how far apart two things are; up to 1, they may be the same."""
-    if known.label != new.label or min(known.ahead_m, new.ahead_m) <= 0.0:
+    """Return how far apart two things of one class are; up to 1, they may be the same."""
+    if min(known.ahead_m, new.ahead_m) <= 0.0:
         return 2.0
-    beside = _at(new, known.ahead_m)
-    return abs(_middle_m(known) - _middle_m(beside)) / (
-        _GATE_M + 0.5 * min(one.left_m - one.right_m for one in (known, beside)))
+    share = known.ahead_m / new.ahead_m
+    right_m, left_m = share * new.right_m, share * new.left_m
+    return abs(_middle_m(known) - 0.5 * (left_m + right_m)) / (
+        _GATE_M + 0.5 * min(known.left_m - known.right_m, left_m - right_m))
 
 
 def _at(thing: Thing, ahead_m: float) -> Thing:
     """Return a thing in the same direction at another distance."""
     share = ahead_m / thing.ahead_m
-    return replace(thing, ahead_m=ahead_m, right_m=share * thing.right_m,
-                   left_m=share * thing.left_m)
+    return thing.placed(ahead_m, share * thing.right_m, share * thing.left_m)
 
 
 class Tracker:
@@ -94,7 +93,8 @@ class Tracker:
         for is_sure, thing in [*((True, one) for one in things[:_TRACKS_MAX]),
                                *((False, one) for one in faint[:_TRACKS_MAX])]:
             near = [(apart, index) for index, (track, known) in enumerate(missed)
-                    if (is_sure or self._follows_faint(track, now_s))
+                    if known.label == thing.label
+                    and (is_sure or self._follows_faint(track, now_s))
                     and (apart := _mismatch(known, thing)) <= 1.0]
             if near:
                 track, known = missed.pop(min(near)[1])

@@ -46,7 +46,7 @@ def run(seed: int, options: CameraOptions, times_s: List[Tuple[float, float]]) -
         data = serialize_message(write_image(image, Header()))
         wall_s, cpu_s = perf_counter(), thread_time()
         image = read_image_bytes(data)
-        why_blind(image)
+        why_blind(image, model.shrink(image))
         guard.look(image, None)
         times_s.append((thread_time() - cpu_s, perf_counter() - wall_s))
 

@@ -54,7 +54,7 @@ def measure(model, encoding: str, rows: int, columns: int, frames: int, rate: fl
             sleep(1.0 / rate)
         began = perf_counter()
         image = read_image_bytes(messages[number % _DIFFERENT])
-        why_blind(image)
+        why_blind(image, model.shrink(image))
         sight = watch.look(image, seen)
         if is_detector:
             write_detections(sight, image, 'r1', number, model.name, model.inference_s, Header(),
