@@ -43,6 +43,7 @@ from robot_swarm_orch.nodes.coordinator.obstacle_service import ObstacleService
 from robot_swarm_orch.nodes.coordinator.order_topics import OrderTopics
 from robot_swarm_orch.nodes.coordinator.planner_process import PlannerProcess
 from robot_swarm_orch.nodes.coordinator.reading_desk import ReadingDesk
+from robot_swarm_orch.nodes.coordinator.record_process import RecordProcess
 from robot_swarm_orch.nodes.coordinator.report_service import ReportService
 from robot_swarm_orch.nodes.coordinator.robot_topics import (  # noqa: F401 - released names
     READING_S, ROBOTS_MAX, RobotTopics, STRANGERS_MAX)
@@ -132,8 +133,10 @@ class CoordinatorNode(Host):
         self.resources.callback(self._store.close)
         if self._store.repaired:
             self.event_log.event('log_repaired', WARNING, reason=self._store.repaired)
+        self._records = RecordProcess()
         self._scribe = Scribe(folder, Bounds(options.chronicle_age_s, options.chronicle_mib << 20),
-                              Places(frozenset(self.site.storage), frozenset(self.site.chargers)))
+                              Places(frozenset(self.site.storage), frozenset(self.site.chargers)),
+                              self._records)
         self.resources.callback(self._scribe.close)
         seed = secrets.randbits(63) if options.seed < 0 else options.seed
         rng = random.Random(f'{seed}/{config.node_id}')
@@ -159,8 +162,10 @@ class CoordinatorNode(Host):
         self._node = self.open_io()
         self._standstills = StandstillService(
             self._node, self.endpoints, self.site_id, self._replica, config.node_id, folder,
-            Retention(options.stop_record_days, options.stop_record_mib << 20))
+            Retention(options.stop_record_days, options.stop_record_mib << 20),
+            process=self._records)
         self.resources.callback(self._standstills.close)
+        self.resources.callback(self._records.close)  # before its callers, who may wait for it
         self._open(placement)
         self._stops = StopKeeper(self._node, self.endpoints, self.wire, config.node_id, folder,
                                  lambda: self._replica.state.keeper.enrolled_names())
@@ -336,6 +341,7 @@ class CoordinatorNode(Host):
                 self._step(now_s)
                 self._contained('the stop record', None, self._standstills.step, now_s,
                                 self.clock.ros_ns() // 1_000_000)
+                self._records.note_fleet(len(self._replica.state.robots))
                 self._has_begun = True
                 self.pulse.period_s = self._cadence.after_step(
                     now_s, self._is_elected, self._replica.hears_leader(now_s))
@@ -525,7 +531,7 @@ class CoordinatorNode(Host):
                     self._waits_for_a_group(now_s), self._order_line.unheard(),
                     self._stops.trouble, *self._plugins.failures.values(),
                     *self._errors.texts().values(), self._standstills.trouble,
-                    self._plan_runner.failure)
+                    self._plan_runner.failure, self._records.failure)
         doors = [f'{trouble}; robots reroute or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)

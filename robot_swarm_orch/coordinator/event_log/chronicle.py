@@ -166,13 +166,15 @@ class Chronicle(OrderFinder, LoadHistory):
     # Lines
 
     def lines(self, after: int, limit: int = 100, order_id: str = '',
-              robot: str = '', site: Optional[Site] = None) -> Tuple[List[LogLine], int]:
+              robot: str = '', site: Optional[Site] = None,
+              word=line_of) -> Tuple[List[LogLine], int]:
         """
         Return the lines of entries behind the index `after`, oldest first, and the next `after`.
 
         order_id, robot: only lines about these; '' for all. An entry's lines are never parted, so
         there may be more than `limit`. A gap is a line of its own, whatever is asked for. Without
         further lines, the next `after` is the newest index that is kept. site: names the nodes.
+        word: makes a line, with the arguments of `line_of`.
         """
         found = self._positions(after, limit + 1, order_id, robot)
         if len(found) > limit:
@@ -184,16 +186,16 @@ class Chronicle(OrderFinder, LoadHistory):
                 found, upto = self._positions(last - 1, _FOR_EVER, order_id, robot, last), last
         else:
             upto = max(after, self.reach()[1])
-        result = [gap_line(max(first, after + 1), last) for first, last in self.gaps()
-                  if after < last and max(first, after + 1) <= upto]
+        result = [((max(first, after + 1), 0), gap_line(max(first, after + 1), last))
+                  for first, last in self.gaps() if after < last and max(first, after + 1) <= upto]
         known, details = lru_cache(16)(self._told), lru_cache(1)(self._details)
         has_details = self._has('detail')
         for index, position, why_not in found:
             (kept, events), changes = known(index), self._changes(index, position)
-            result.append(line_of(kept.entry, kept.ros_time_ms, position,
-                                  event_at(events, position), why_not, changes,
-                                  details(index) if changes and has_details else None, site))
-        return sorted(result, key=lambda line: (line.index, line.position)), upto
+            result.append(((index, position), word(
+                kept.entry, kept.ros_time_ms, position, event_at(events, position), why_not,
+                changes, details(index) if changes and has_details else None, site=site)))
+        return [line for _, line in sorted(result, key=lambda placed: placed[0])], upto
 
     def robots(self) -> Tuple[str, ...]:
         """Return the ids of all robots that there are lines about."""

@@ -124,9 +124,14 @@ def _jsonable(value):
     return _plain(value) if is_dataclass(value) else value
 
 
+def names_nodes(event) -> bool:
+    """Return whether an event's line depends on the site."""
+    return type(event) in _ABOUT_NODES
+
+
 def rejection_text(event, why_not: str, site) -> str:
     """Return why the fleet state rejected an event, with nodes by name."""
-    return with_node_names(site, why_not) if type(event) in _ABOUT_NODES else why_not
+    return with_node_names(site, why_not) if names_nodes(event) else why_not
 
 
 def _sentence(event, why_not, changes, site):

@@ -10,10 +10,9 @@ silent, which may never report that themselves.
 
 from collections import Counter, deque
 from dataclasses import dataclass, field, replace
-from typing import Deque, Dict, List, NamedTuple, Optional, Tuple
+from typing import Deque, Dict, List, NamedTuple, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.config import STILL_MPS
-from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED
 from robot_swarm_orch.domain.confirmations import WAIT_KIND
 from robot_swarm_orch.domain.standstills.causes import CAUSES, Kind
@@ -21,6 +20,9 @@ from robot_swarm_orch.domain.standstills.records import Batch, DAY_MS, DURATION_
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.positions import located
 from robot_swarm_orch.types import Report
+
+if TYPE_CHECKING:  # the process that writes the record does not load the leader's code
+    from robot_swarm_orch.coordinator.replica import Replica
 
 SAMPLE_PERIOD_S = 1.0
 OFFLINE_S = 5.0
@@ -53,7 +55,7 @@ class Sample:
     silent: Dict[str, Tuple[float, Optional[Report]]] = field(default_factory=dict)
 
 
-def sample_of(replica: Replica, time_ms: int) -> Optional[Sample]:
+def sample_of(replica: 'Replica', time_ms: int) -> Optional[Sample]:
     """Return what a coordinator knows now; None unless it leads."""
     if not replica.leads:
         return None
@@ -72,44 +74,42 @@ def sample_of(replica: Replica, time_ms: int) -> Optional[Sample]:
                    if age_s >= OFFLINE_S})
 
 
-class Explainer:
-    """Remembers the recent samples of one coordinator."""
+class SeenWaits(NamedTuple):
+    """The waits of one sample. leads_since_ms: None for a coordinator that does not lead."""
+
+    number: int
+    time_ms: int
+    leads_since_ms: Optional[int]
+    waits: Dict[str, Wait]
+
+
+class WaitHistory:
+    """What robots have recently waited for. A copy stays equal if it is given the same waits."""
 
     def __init__(self) -> None:
         """Begin as a follower."""
-        self._sample: Optional[Sample] = None
+        self._last: Optional[SeenWaits] = None
         self._waits: Dict[str, Deque[Tuple[int, int, Wait]]] = {}  # from when, until when, what
-        self._offline: Dict[str, Standstill] = {}
 
-    def observe(self, sample: Optional[Sample]) -> List[Standstill]:
-        """Take in the next sample; return the stops of silent robots that have changed."""
-        before, self._sample = self._sample, sample
-        if sample is None:
-            self._offline.clear()
-            return []
-        for robot, wait in sample.waits.items():
+    def note(self, sample: Optional[Sample]) -> SeenWaits:
+        """Take in the next sample; return what to `add` to copies."""
+        number = self._last.number + 1 if self._last else 0
+        seen = SeenWaits(number, 0, None, {}) if sample is None else SeenWaits(
+            number, sample.time_ms, sample.leads_since_ms, sample.waits)
+        self.add(seen)
+        return seen
+
+    def add(self, seen: SeenWaits) -> None:
+        """Take in the waits of a sample, unless they are known."""
+        if self._last and seen.number <= self._last.number:
+            return
+        before = self._last if self._last and self._last.leads_since_ms is not None else None
+        self._last = seen
+        for robot, wait in seen.waits.items():
             runs = self._waits.setdefault(robot, deque(maxlen=_WAITS_KEPT))
             goes_on = before is not None and before.waits.get(robot) == wait
-            since_ms = runs.pop()[0] if goes_on else (before or sample).time_ms
-            runs.append((since_ms, sample.time_ms, wait))
-        return self._follow_silent(sample)
-
-    def _follow_silent(self, sample: Sample) -> List[Standstill]:
-        changed = [_offline(sample, robot) for robot in sample.silent
-                   if robot not in self._offline]
-        for robot, stop in self._offline.items():
-            duration_ms = min(DURATION_MAX_MS, max(0, sample.time_ms - stop.begin_ms))
-            ended = robot not in sample.silent or duration_ms >= DAY_MS
-            if ended or duration_ms - stop.duration_ms >= _OFFLINE_UPDATE_MS:
-                changed.append(replace(stop, duration_ms=duration_ms, ended=ended))
-            if ended and robot in sample.silent:
-                changed.append(replace(stop, stop_id=_OFFLINE_IDS + sample.time_ms,
-                                       begin_ms=sample.time_ms, duration_ms=0))
-        for stop in changed:
-            self._offline[stop.robot] = stop
-            if stop.ended:
-                del self._offline[stop.robot]
-        return changed
+            since_ms = runs.pop()[0] if goes_on else (before or seen).time_ms
+            runs.append((since_ms, seen.time_ms, wait))
 
     def stops_of(self, batch: Batch, received_ms: int) -> List[Standstill]:
         """Return a robot's own stops on this coordinator's clock, explained where possible."""
@@ -122,9 +122,9 @@ class Explainer:
                 for stop in batch.stops if stop.robot == batch.robot]
 
     def _explained(self, stop: Standstill) -> Standstill:
-        if self._sample is None:
+        if self._last is None or self._last.leads_since_ms is None:
             return stop
-        since_ms = self._sample.leads_since_ms
+        since_ms = self._last.leads_since_ms
         if stop.cause == 'no_lease' and stop.end_ms >= since_ms - _CLOCKS_AGREE_MS:
             ends_with_election = stop.begin_ms < since_ms + _CLOCKS_AGREE_MS and (
                 stop.end_ms < since_ms + max(_RESUMES_MS, stop.duration_ms // 2))
@@ -143,6 +143,35 @@ class Explainer:
         return replace(stop, fleet_cause=wait.cause, fleet_detail=wait.detail,
                        explained_ms=seen_ms, order_id=stop.order_id or wait.order_id,
                        lost_time=CAUSES[wait.cause].kind is not Kind.ROUTINE)
+
+
+class OfflineStops:
+    """Follows the robots that a leader does not hear."""
+
+    def __init__(self) -> None:
+        """Begin as a follower."""
+        self._offline: Dict[str, Standstill] = {}
+
+    def observe(self, sample: Optional[Sample]) -> List[Standstill]:
+        """Take in the next sample; return the stops that have changed."""
+        if sample is None:
+            self._offline.clear()
+            return []
+        changed = [_offline(sample, robot) for robot in sample.silent
+                   if robot not in self._offline]
+        for robot, stop in self._offline.items():
+            duration_ms = min(DURATION_MAX_MS, max(0, sample.time_ms - stop.begin_ms))
+            ended = robot not in sample.silent or duration_ms >= DAY_MS
+            if ended or duration_ms - stop.duration_ms >= _OFFLINE_UPDATE_MS:
+                changed.append(replace(stop, duration_ms=duration_ms, ended=ended))
+            if ended and robot in sample.silent:
+                changed.append(replace(stop, stop_id=_OFFLINE_IDS + sample.time_ms,
+                                       begin_ms=sample.time_ms, duration_ms=0))
+        for stop in changed:
+            self._offline[stop.robot] = stop
+            if stop.ended:
+                del self._offline[stop.robot]
+        return changed
 
 
 def _offline(sample: Sample, robot: str) -> Standstill:

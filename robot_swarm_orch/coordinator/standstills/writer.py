@@ -180,9 +180,9 @@ class StandstillWriter(StandstillStore):
                           for _, peer in self._peers.values()),
                     after, rows[-1][0] if rows else after, tuple(map(stop_of, rows)))
 
-    def hears(self, coordinator: Optional[str]) -> bool:
-        """Return whether another coordinator is known to keep the record."""
-        return coordinator in self._peers
+    def peers(self) -> FrozenSet[str]:
+        """Return the other coordinators that are known to keep the record."""
+        return frozenset(self._peers)
 
     def is_catching_up(self) -> bool:
         """Return whether it is more than a message behind every other coordinator."""

@@ -12,9 +12,10 @@ answers if it is alone, or is asked to.
 from dataclasses import dataclass
 from functools import partial
 from heapq import nsmallest
-from typing import Callable, List, Optional, Set, Tuple
+from typing import Callable, List
 
-from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle, LINES_MAX
+from robot_swarm_orch.coordinator.event_log import lookups
+from robot_swarm_orch.coordinator.event_log.chronicle import LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
 from robot_swarm_orch.coordinator.event_log.load_history import present_place
 from robot_swarm_orch.coordinator.replica import Replica
@@ -24,12 +25,11 @@ from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.services import CallInbox
 from robot_swarm_orch.srv import FindLoads
-from robot_swarm_orch.util.spelling import alike, meant
+from robot_swarm_orch.util.spelling import meant
 
 PATIENCE_S = 2.0
 WAITING_MAX = 100
 _PAGE = 100
-_Found = Tuple[Optional[LoadPlace], List[LoadPlace], List[str]]
 
 
 @dataclass(frozen=True)
@@ -84,8 +84,7 @@ class LoadService:
                                           if name > search.after))
             found = known_loads(state, {*names[:limit]})
             page = [found[name] for name in names if name in found]
-            self._ask(lambda chronicle: [present_place(one, chronicle.load_history(one.load_id, 1))
-                                         for one in page],
+            self._ask(partial(lookups.present_places, page),
                       partial(self._tell_page, ticket, len(names) > limit), page)
 
     def _tell_page(self, ticket: object, has_more: bool, loads: List[LoadPlace]) -> None:
@@ -103,10 +102,10 @@ class LoadService:
             names = load_names(state)
             other = meant(name, names)
             known = known_loads(state, {other}).get(other)
-        self._ask(partial(_history, known.load_id if known else name, known, names),
+        self._ask(partial(lookups.load, known.load_id if known else name, known, names),
                   partial(self._tell_load, ticket), (known, [], []))
 
-    def _tell_load(self, ticket: object, found: _Found) -> None:
+    def _tell_load(self, ticket: object, found: lookups.FoundLoad) -> None:
         known, history, near = found
         load, write = present_place(known, history), self._wire.write_load
         self._desk.answer(ticket, FindLoads.Response(
@@ -117,14 +116,3 @@ class LoadService:
         """Ask the event log; where the disk refuses, `otherwise` is known all the same."""
         self._scribe.ask(question, lambda found: done(
             otherwise if isinstance(found, ChronicleRefused) else found))
-
-
-def _history(name: str, known: Optional[LoadPlace], names: Set[str],
-             chronicle: Chronicle) -> _Found:
-    """Return (where a load is known to be, its history, names that may be meant)."""
-    history = chronicle.load_history(name)
-    if known or history:
-        return known, history, []
-    names = names.union(chronicle.moved_loads())
-    other = meant(name, names)
-    return (None, chronicle.load_history(other), []) if other else (None, [], alike(name, names))

@@ -4,20 +4,18 @@
 
 from concurrent.futures import Future, ThreadPoolExecutor
 from math import inf
-from multiprocessing.connection import Connection, Pipe
-import os
+from multiprocessing.connection import Connection
 import pickle
 import subprocess
-import sys
 from threading import Lock
 from time import monotonic
 from typing import Callable, Optional, Tuple, Union
 
 from robot_swarm_orch.nodes.coordinator import planner_worker
+from robot_swarm_orch.nodes.coordinator.child_process import exit_text, start_child
 from robot_swarm_orch.routing.schedule.errands import Plan, Snapshot
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
-from robot_swarm_orch.util import tether
 
 _START_S, _ANSWER_S, _ANSWER_PER_ROBOT_S = 180.0, 10.0, 0.2
 """The process is replaced if its start, which may compile, or a plan takes this long [s]."""
@@ -127,17 +125,11 @@ class PlannerProcess:
             answer: _Answer = connection.recv()
         except (EOFError, ConnectionError) as error:
             status = process.wait()  # if it hangs instead, `take` kills it
-            raise ChildProcessError(f'killed by signal {-status}' if status < 0
-                                    else f'exit status {status}') from error
+            raise ChildProcessError(exit_text(status)) from error
         return answer
 
 
 def _started() -> Tuple[subprocess.Popen, Connection]:
     """Start a process that dies with this thread, and uses Numba even if this one does not."""
-    ours, theirs = Pipe()
-    with theirs:
-        return subprocess.Popen(
-            [sys.executable, tether.__file__, str(os.getpid()), sys.executable, '-m',
-             planner_worker.__name__, str(theirs.fileno())],
-            stdin=subprocess.DEVNULL, stdout=2, pass_fds=[theirs.fileno()],
-            env={**os.environ, 'NUMBA_DISABLE_JIT': '0', 'OPENBLAS_NUM_THREADS': '1'}), ours
+    process, (connection,) = start_child(planner_worker.__name__, NUMBA_DISABLE_JIT='0')
+    return process, connection

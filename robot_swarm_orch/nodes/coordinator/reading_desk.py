@@ -14,9 +14,9 @@ once. The leader waits for them, and then gives what it has.
 
 from dataclasses import dataclass, replace
 from functools import partial
-from itertools import islice
 from typing import Optional
 
+from robot_swarm_orch.coordinator.event_log import lookups
 from robot_swarm_orch.coordinator.event_log.chronicle import LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
 from robot_swarm_orch.coordinator.event_log.order_search import facts_of, filter_of, page_of
@@ -149,8 +149,7 @@ class ReadingDesk:
             return
         status = state.status_of(order, self._replica.term)
         live = order_asked(order) if order.trace_id else None  # without: it ended long ago
-        self._scribe.ask(lambda chronicle: (chronicle.ended_order(order_id),
-                                            chronicle.order_history(order_id)),
+        self._scribe.ask(partial(lookups.order, order_id),
                          partial(self._tell_order, ticket, status, live, leads))
 
     def _tell_order(self, ticket, status, order, leads, found):
@@ -198,15 +197,9 @@ class ReadingDesk:
         state, clock = self._replica.state, self._scribe.notes.clock
         index, (index_wanted, after) = state.index, unmark(asked.after)
         search = replace(asked, limit=min(asked.limit or _PAGE, LINES_MAX), after=after)
-        fits = filter_of(search, clock)
-        live = list(filter(fits, state.live.values()))
+        live = list(filter(filter_of(search, clock), state.live.values()))
         needs_ended = not is_incomplete(asked.after) and (not search.states or any(
             saga.PUBLIC[one] in search.states for one in saga.ENDED))
-
-        def look(chronicle):
-            return (list(islice(chronicle.find_orders(search, fits), search.limit + 1)),
-                    chronicle.placed_ms(after),
-                    needs_ended and chronicle.why_incomplete(index, search, clock))
 
         def done(found):
             ended, placed_ms, why = (([], -1, needs_ended and _UNWRITTEN)
@@ -222,7 +215,8 @@ class ReadingDesk:
             answer(page, next=incomplete(index, why) if why else following, live=len(now.live),
                    orders=[self._wire.write_status(now.status_of(one, term)) for one in page])
         if needs_ended or search.newest_first and after:
-            self._scribe.ask(look, done)
+            self._scribe.ask(partial(lookups.ended_orders, search, clock,
+                                     index if needs_ended else None), done)
         else:
             done(([], -1, ''))
 
@@ -230,11 +224,10 @@ class ReadingDesk:
 
     def _look_log(self, ticket, request, leads=True):
         limit = min(request.limit & ~ANY_REPLICA or _PAGE, LINES_MAX)
-        site = self._replica.site
         self._scribe.ask(
-            lambda chronicle: (*chronicle.lines(request.after, limit, request.order_id,
-                                                request.robot_id, site), chronicle.reach()[0]),
-            partial(self._tell_log, ticket, request.after, leads))
+            partial(lookups.log_page, request.after, limit, request.order_id, request.robot_id),
+            partial(self._tell_log, ticket, request.after, leads),
+            partial(lookups.with_names, self._replica.site))
 
     def _tell_log(self, ticket, after, leads, found):
         if isinstance(found, ChronicleRefused):

@@ -31,8 +31,13 @@ class ReportService:
     def serve(self, leads: bool) -> None:
         """Take calls in; followers let them pass."""
         for ticket, request in self._calls.requests():
-            if leads:
-                self._scribe.ask_sums(partial(_look, request), partial(self._tell, ticket))
+            if leads and len(request.bounds) > SPANS_MAX + 1:
+                self._tell(ticket, Report(reason=f'a report has at most {SPANS_MAX} intervals: '
+                                          'request a shorter time range'))
+            elif leads:
+                self._scribe.ask_sums(
+                    partial(ReportStore.answer, bounds=tuple(request.bounds), by=request.by),
+                    partial(self._tell, ticket))
         for ticket, request in self._audit_calls.requests():
             if leads:
                 self._scribe.ask_sums(
@@ -54,11 +59,3 @@ class ReportService:
             names=[row.name for row in found.rows],
             sums=list(chain.from_iterable(row.sums for row in found.rows)),
             oldest=found.oldest, newest=found.newest))
-
-
-def _look(request: GetReport.Request, hours: ReportStore) -> Report:
-    """Return the report that a request asks for."""
-    if len(request.bounds) > SPANS_MAX + 1:
-        return Report(reason=f'a report has at most {SPANS_MAX} intervals: request a shorter time '
-                      'range')
-    return hours.answer(tuple(request.bounds), request.by)

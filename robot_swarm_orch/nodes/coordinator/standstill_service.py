@@ -4,39 +4,36 @@
 The topics and the service of the stop record on a coordinator.
 
 The consensus thread only moves messages between the middleware and bounded queues. One thread
-decodes and writes, and another answers queries, so a long report holds up no stop.
+has them written, and another has queries answered, so a long report holds up no stop. Both may
+leave that work to another process (`record_process.py`). What only the leader knows stays here, so
+that it outlives that process.
 """
 
 from collections import deque
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from math import inf
 from pathlib import Path
-import sqlite3
 import time
-from typing import Any, Callable, Deque, FrozenSet, List, Optional, Tuple
+from typing import Any, Callable, Deque, List, Optional, Tuple
 
 from rclpy.node import Node
-from rclpy.serialization import serialize_message
-from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused, set_aside
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.standstills.explainer import (
-    Explainer, Sample, sample_of, SAMPLE_PERIOD_S)
-from robot_swarm_orch.coordinator.standstills.store import NAME, StandstillStore
-from robot_swarm_orch.coordinator.standstills.writer import (
-    PEER_SILENT_S, Retention, StandstillWriter)
-from robot_swarm_orch.domain.standstills.records import Receipt, StandstillPage
+    OfflineStops, Sample, sample_of, SAMPLE_PERIOD_S, WaitHistory)
+from robot_swarm_orch.coordinator.standstills.writer import PEER_SILENT_S, Retention
+from robot_swarm_orch.domain.standstills.records import Standstill
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.coordinator.record_process import Hosted, RecordProcess
+from robot_swarm_orch.nodes.coordinator.stop_recorder import (
+    Arrivals, StopReader, StopRecorder, Stored, unreadable)
 from robot_swarm_orch.nodes.messages import standstill_wire
-from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 
 _READ_PERIOD_S = 0.25
 _WRITE_PERIOD_S = 0.5
-_SYNC_PERIOD_S = 2.0
-_PRUNE_PERIOD_S = 5.0
 _FULL_SHOWN_S = 3600.0
 _QUERIES_MAX = 16
 
@@ -46,11 +43,12 @@ class StandstillService:
 
     def __init__(self, node: Node, endpoints: Endpoints, site_id: str, replica: Replica,
                  node_id: str, folder: Path, retention: Retention = Retention(),
-                 clock: Callable[[], float] = time.monotonic):
+                 clock: Callable[[], float] = time.monotonic,
+                 process: Optional[RecordProcess] = None):
         """Open the endpoints; clock: real time, by which the disk is written."""
         self.trouble: Optional[str] = None
-        self._replica, self._node_id, self._clock = replica, node_id, clock
-        self._folder, self._retention, self._wire = folder, retention, Wire(site_id)
+        self._replica, self._clock = replica, clock
+        self._retention, self._wire = retention, Wire(site_id)
         self.calls = endpoints.desk(node, topics.GET_STANDSTILLS)
         self._batches_in = endpoints.inbox(node, topics.STANDSTILLS)
         self._sync_in = endpoints.inbox(node, topics.STANDSTILL_SYNC)
@@ -66,13 +64,14 @@ class StandstillService:
         self._written: Optional[Future[None]] = None
         self._read_s = self._sample_s = self._write_s = 0.0
         self._sync_heard_s = -inf
+        self._reader = Hosted(process, partial(StopReader, folder))
         # Changed only by the writing thread.
-        self._explainer = Explainer()
-        self._store: Optional[StandstillWriter] = None
-        self._sync_s = self._prune_s = self._full_until_s = 0.0
-        self._is_catching_up = self._defers = False
-        self._answers_for: FrozenSet[str] = frozenset()  # whichever of them leads
-        self._fails_since_s = inf
+        self._history, self._offline = WaitHistory(), OfflineStops()
+        self._recorder = Hosted(process, partial(
+            StopRecorder, folder, site_id, node_id, retention, self._history))
+        self._unstored: Deque[Standstill] = deque(maxlen=16_384)  # no robot repeats these
+        self._stored = Stored()
+        self._full_until_s, self._fails_since_s = 0.0, inf
 
     def step(self, now_s: float, ros_ms: int) -> None:
         """Move messages; now_s: the fleet's steady clock."""
@@ -104,11 +103,12 @@ class StandstillService:
 
     def _answers(self) -> bool:
         """Return whether to answer: the leader does, unless only others have all stops."""
+        stored, leader = self._stored, self._replica.raft.leader_id
         if self._replica.leads:
-            return not self._defers and self._sync_heard_s < max(
+            return not stored.defers and self._sync_heard_s < max(
                 self._fails_since_s + PEER_SILENT_S, self._clock() - PEER_SILENT_S)
-        store, leader = self._store, self._replica.raft.leader_id
-        return store is not None and (not store.hears(leader) or leader in self._answers_for)
+        return stored.peers is not None and (
+            leader not in stored.peers or leader in stored.answers_for)
 
     def wait(self) -> None:
         """Wait until both threads have done the work that they were given."""
@@ -117,80 +117,48 @@ class StandstillService:
 
     def close(self) -> None:
         """Close the file. Robots repeat what was not stored."""
-        self._writing.submit(self._close_store)
+        self._writing.submit(self._recorder.close)
         self._writing.shutdown()
         self._reading.shutdown(wait=False, cancel_futures=True)
 
     def _answer(self, request: Any) -> Any:
         try:
             query = standstill_wire.read_query(self._wire, request)
-            with StandstillStore.of(self._folder) as store:
-                page = replace(store.answer(query), catching_up=self._is_catching_up)
+            page = self._reader.call(StopReader.answer, query)
         except Exception as error:  # no query may end a coordinator
-            page = StandstillPage(reason=f'cannot read the stop record: {error}')
-        return standstill_wire.write_page(self._wire, page)
+            page = unreadable(error)
+        return standstill_wire.write_page(
+            self._wire, replace(page, catching_up=self._stored.is_catching_up))
 
     def _write(self, ros_ms: int) -> None:
         now_s = self._clock()
         try:
-            store = self._store = self._store or StandstillWriter(
-                self._folder / NAME, self._node_id, time.time(), self._retention)
-            if now_s >= self._prune_s:
-                self._prune_s = now_s + _PRUNE_PERIOD_S
-                if store.prune(ros_ms):
-                    self._full_until_s = now_s + _FULL_SHOWN_S
-            self._store_batches(store)
-            self._copy(store, now_s)
+            stored = self._recorder.call(StopRecorder.write, now_s, ros_ms, self._arrivals())
+        except Exception as error:  # consensus goes on without the record
+            stored = Stored(f'cannot write the stop record: {error}')
+        for outlet, data in (self._receipts_out, stored.receipt), (self._sync_out, stored.sync):
+            if data is not None:
+                self._outgoing.append((outlet, data))
+        if not stored.is_refused:
+            self._unstored.clear()
+        if stored.is_full:
+            self._full_until_s = now_s + _FULL_SHOWN_S
+        if stored.failure:
+            self.trouble, self._fails_since_s = stored.failure, min(self._fails_since_s, now_s)
+            stored.is_catching_up = self._stored.is_catching_up
+        else:
             self._fails_since_s = inf
             self.trouble = None if now_s >= self._full_until_s else (
                 f'the stop record is full, and keeps fewer than {self._retention.days} days: '
                 'raise stop_record_mib')
-        except Exception as error:  # consensus goes on without the record
-            self.trouble = f'cannot write the stop record: {error}'
-            self._fails_since_s = min(self._fails_since_s, now_s)
-            self._close_store()
-            if isinstance(error, ChronicleRefused) and error.is_damaged:
-                with suppress(ChronicleRefused):
-                    set_aside(self._folder / NAME)
+        self._stored = stored
 
-    def _store_batches(self, store: StandstillWriter) -> None:
-        stops = [stop for sample in _taken(self._samples)
-                 for stop in self._explainer.observe(sample)]
-        stored = {}
-        for data, received_ms in _taken(self._batches):
-            batch = self._decoded(standstill_wire.read_batch, topics.STANDSTILLS, data)
-            if batch is not None:
-                stops += self._explainer.stops_of(batch, received_ms)
-                stored[batch.robot] = batch.batch_id
-        if stops or self.trouble:
-            store.add(stops)
-        if stored:
-            self._outgoing.append((self._receipts_out, serialize_message(
-                standstill_wire.write_receipt(self._wire, Receipt(tuple(stored.items()))))))
-
-    def _copy(self, store: StandstillWriter, now_s: float) -> None:
-        for data in _taken(self._syncs):
-            sync = self._decoded(standstill_wire.read_sync, topics.STANDSTILL_SYNC, data)
-            if sync is not None:
-                store.receive(now_s, sync)
-                if sync.upto < sync.newest:  # somebody is catching up
-                    self._sync_s = now_s
-        self._is_catching_up = store.is_catching_up()
-        self._defers = self._is_catching_up and store.has_current_peer()
-        self._answers_for = frozenset() if self._is_catching_up else store.lagging()
-        if now_s >= self._sync_s:
-            self._sync_s = now_s + _SYNC_PERIOD_S
-            self._outgoing.append((self._sync_out, serialize_message(
-                standstill_wire.write_sync(self._wire, store.sync(now_s)))))
-
-    def _decoded(self, read: Callable[..., Any], topic: topics.Topic, data: bytes) -> Any:
-        return self._wire.hear(lambda _: read(self._wire, read_message(data, topic.message)), data)
-
-    def _close_store(self) -> None:
-        store, self._store, self._defers = self._store, None, False
-        if store is not None:
-            with suppress(sqlite3.Error):
-                store.close()
+    def _arrivals(self) -> Arrivals:
+        samples = _taken(self._samples)
+        for sample in samples:
+            self._unstored += self._offline.observe(sample)
+        return Arrivals([self._history.note(sample) for sample in samples], tuple(self._unstored),
+                        _taken(self._batches), _taken(self._syncs))
 
 
 def _taken(queue: Deque[Any]) -> List[Any]:

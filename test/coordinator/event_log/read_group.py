@@ -38,15 +38,16 @@ class FakeDesk:
 class ReadGroup(Group):
     """Replicas with event logs and reading desks."""
 
-    def __init__(self, folder, bounds=Bounds(reserve_bytes=0), **options):
-        self.folder, self.bounds = folder, bounds
+    def __init__(self, folder, bounds=Bounds(reserve_bytes=0), records=None, **options):
+        """Start all; records: the RecordProcess of a sole replica."""
+        self.folder, self.bounds, self.records = folder, bounds, records
         self.scribes, self.desks, self.readers, self.finders = {}, {}, {}, {}
         super().__init__(**options)
 
     def start(self, voter):
         folder = self.folder / voter
         folder.mkdir(exist_ok=True)
-        self.scribes[voter] = Scribe(folder, self.bounds)
+        self.scribes[voter] = Scribe(folder, self.bounds, process=self.records)
         config = CoordinatorConfig(node_id=voter, voters=self.voters, **self.settings)
         self.replicas[voter] = Replica(
             config, self.site, ROBOT, self.stores[voter], Random(f'{self.seed}/{voter}'),
@@ -72,13 +73,13 @@ class ReadGroup(Group):
         super()._send(voter, outputs)
         self.readers[voter].answer(outputs.reads)
 
-    def call(self, request, voters=None):
+    def call(self, request, voters=None, patience_s=PATIENCE_S):
         """Call all coordinators (or some), and return (who answered, the first answer)."""
         number = ASKED.index(type(request))
         asked = object()
         for voter in voters or self.replicas:
             self.desks[voter][number].calls.append((asked, request))
-        end_s = time.monotonic() + PATIENCE_S
+        end_s = time.monotonic() + patience_s
         while time.monotonic() < end_s:
             self.step()
             for voter in self.replicas:

@@ -43,8 +43,9 @@ class Calls:
 class RecordedCluster(Staged):
     """`earlier` names coordinators of a release without a stop record."""
 
-    def __init__(self, folder, *arguments, **options):
-        self.folder, self.epoch_s, self.earlier = folder, EPOCH_S, ()
+    def __init__(self, folder, *arguments, records=None, **options):
+        """Start all; records: the RecordProcess of a sole coordinator."""
+        self.folder, self.epoch_s, self.earlier, self.records = folder, EPOCH_S, (), records
         self.services, self.senders, self.robot_log = {}, {}, []
         self.domain = Domain(lambda *ends: self.network.is_open(*ends))
         super().__init__(*arguments, **options)
@@ -62,7 +63,7 @@ class RecordedCluster(Staged):
         endpoints.desk = lambda *_: Calls()
         self.services[name] = StandstillService(
             None, endpoints, SITE.name, self.replicas[name], name, self.folder / name,
-            clock=lambda: self.now_s)
+            clock=lambda: self.now_s, process=self.records)
 
     def kill_replica(self, name, power=False):
         super().kill_replica(name, power)

@@ -125,8 +125,9 @@ def test_a_leader_that_is_still_copying_leaves_the_answers_to_the_others(tmp_pat
     with recorded_cluster(tmp_path) as cluster:
         followers = set(cluster.hosts) - {cluster.leader()}
         for service in map(cluster.services.get, followers):
-            service._writing.submit(service._store.add, old)
-            service._writing.submit(service._store.mark_restored, 'f' * 64, followers).result()
+            store = service._recorder._here.store
+            service._writing.submit(store.add, old)
+            service._writing.submit(store.mark_restored, 'f' * 64, followers).result()
         cluster.run(4.0)
         pages = cluster.answers(GetStandstills.Request(robot_id='r9', limit=500))
         assert [len(page.stops) for page in pages] == [100, 100]
