@@ -37,7 +37,7 @@ from robot_swarm_orch.coordinator.leadership.leases import Leases
 from robot_swarm_orch.coordinator.leadership.order_intake import (
     OrderIntake, PendingOrders, Propose)
 from robot_swarm_orch.coordinator.leadership.order_statuses import OrderStatuses
-from robot_swarm_orch.coordinator.leadership.periodic import Periodic
+from robot_swarm_orch.coordinator.leadership.periodic import Periodic, TrafficTick
 from robot_swarm_orch.coordinator.leadership.status_timer import StatusTimer
 from robot_swarm_orch.coordinator.needs.survey import NeedsSurvey
 from robot_swarm_orch.coordinator.obstacle_clearing import ObstacleClearing
@@ -88,7 +88,7 @@ class Leader:
         self.has_group_id = self.is_upgraded = self.may_store_codes = False
         self.since_index, self._since_ms, self._since_s = state.index, state.time_ms, now_s
         self._in_flight = 0  # the index of the last batch of decisions
-        self._traffic_tick = Periodic(config.traffic_period_s, now_s)
+        self.traffic_tick = TrafficTick(config.traffic_period_s, now_s)
         self._allocation_round = Periodic(config.allocation_period_s, now_s)
 
         # Robots and devices
@@ -162,7 +162,7 @@ class Leader:
                  *self.commanding.due(now_s))  # the next steps of running orders
         # A tick would not know of a blockage or a new destination in its own batch.
         has_blockage = any(isinstance(event, events.WayBlocked) for event in batch)
-        if has_blockage or not self._traffic_tick.take(now_s):
+        if has_blockage or not self.traffic_tick.take(now_s):
             return batch
         return (*batch, *(event for event in self._tick(now_s)
                           if getattr(event, 'order_id', None) not in amended))
@@ -352,7 +352,7 @@ class Leader:
         if effects.ways:
             self._status_timer.trigger(now_s)
         if effects.alarm:
-            self._traffic_tick.due_s = now_s
+            self.traffic_tick.trigger(now_s)
         self._clear_obstacles(now_s, effects)
         self._warn_of_full_destinations(effects)
         self.requests.applied(effects)

@@ -15,7 +15,8 @@ A replica that was away for longer than the longest election timeout (frozen, sw
 down before it does anything else, as one does that has lost its quorum for so long. After a
 shorter stall a leader goes on, until it hears of another: its followers may have stalled too, on a
 disk or host that they share. One whose disk refuses falls silent until the disk takes its log
-again (`replication/disk_watch.py`). One that only works slowly is not away: see `show_life`.
+again (`replication/disk_watch.py`). One that only works slowly is not away: it sends heartbeats
+between pieces of work (`show_life`), and a thread of the shell does within one (`keep_alive`).
 """
 
 from dataclasses import replace
@@ -34,6 +35,7 @@ from robot_swarm_orch.coordinator.overview import alarm_in_words, status_of, why
 from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch
 from robot_swarm_orch.coordinator.replication.group import (
     check_voters, group_word, GroupActs, name_if_due, raft_config, reachable)
+from robot_swarm_orch.coordinator.replication.keep_alive import KeepAlive
 from robot_swarm_orch.coordinator.replication.snapshots import Snapshots
 from robot_swarm_orch.coordinator.state.events import Batch
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -112,6 +114,8 @@ class Replica:
         self._witness = witness
         self._send_early = send_early
         self._lifeline = lifeline
+        self.keep_alive = KeepAlive(config)
+        self._covered, self._has_unread_answers = None, False
         self._new_leader = leader
         self._notes = notes
         self._group = GroupActs()
@@ -221,6 +225,11 @@ class Replica:
         if self._leader is not None:
             self._leader.back_pressure.note(lag_s)
 
+    def note_reading(self, now_s):
+        """Take in that the shell has read what robots say, or as much as there was time for."""
+        if self._leader is not None:
+            self._leader.traffic_tick.note_reading(now_s)
+
     def hear_bid(self, now_s, bid):
         """Take in a robot's bid; nobody waits for one."""
         self._wake(now_s)
@@ -268,6 +277,9 @@ class Replica:
         A follower that was held up counts one heartbeat of that at most: it did not listen.
         """
         self._wake(now_s)
+        if self._has_unread_answers:  # or the quorum would seem lost
+            self._has_unread_answers = False
+            self._lifeline.listen()
         count = int((now_s - self._tick_at_s) / self.config.tick_s + 1e-6)
         if count <= 0:
             return
@@ -303,6 +315,8 @@ class Replica:
 
     def _wake(self, now_s):
         """Step down first if this replica was away for too long."""
+        if self.keep_alive.covered is not self._covered:
+            self._catch_up()
         if self._awake_s is None:
             self._tick_at_s = now_s
         elif now_s <= self._awake_s:
@@ -314,6 +328,15 @@ class Replica:
                 self._tick_at_s = now_s
                 self._follow_role(now_s)
         self._awake_s, self._saving_s, self.containment.now_s = now_s, 0.0, now_s
+
+    def _catch_up(self):
+        """Count the time in which another thread has sent the heartbeats as spent awake."""
+        self._covered = term, tick, at_s = self.keep_alive.covered
+        if self.raft.role is Role.LEADER and term == self.raft.term and (
+                tick > self.raft.tick_count):
+            self.raft.skip_to(tick)
+            self._tick_at_s, self._has_unread_answers = at_s, True
+            self._awake_s = self.containment.now_s = max(self._awake_s, at_s)
 
     # The flow
 
@@ -487,6 +510,8 @@ class Replica:
 
     def _follow_role(self, now_s):
         """Drop the leadership when Raft says that it is over."""
+        if self._lifeline is not None:
+            self.keep_alive.follow(self.raft, self._tick_at_s)
         leader = self._leader
         if leader is not None and not (
                 self.raft.role is Role.LEADER and self.raft.term == leader.term):

@@ -16,6 +16,7 @@ import json
 from math import inf
 import random
 import secrets
+from threading import Lock
 import time
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig
@@ -36,6 +37,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401 - released name
     Cadence, TICKS_AT_ONCE)
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
+from robot_swarm_orch.nodes.coordinator.heartbeat_thread import HeartbeatThread
 from robot_swarm_orch.nodes.coordinator.internal_errors import InternalErrors
 from robot_swarm_orch.nodes.coordinator.load_service import LoadService
 from robot_swarm_orch.nodes.coordinator.obstacle_cache import ObstacleCache
@@ -81,6 +83,8 @@ DISCARD_PERIOD_S = 0.5
 OUTSIDE_S = 3.0
 # The diagnostic message names at most this many stalls.
 _STALLS_LISTED = 5
+# A leader that is behind reads reports for up to this share of a lease in one go.
+_CATCH_UP_SHARE = 0.25
 
 
 class CoordinatorNode(Host):
@@ -167,6 +171,9 @@ class CoordinatorNode(Host):
         self.resources.callback(self._standstills.close)
         self.resources.callback(self._records.close)  # before its callers, who may wait for it
         self._open(placement)
+        self._heartbeats = HeartbeatThread(config, self._replica.keep_alive, self._send_heartbeat,
+                                           lambda: self.active)
+        self.resources.callback(self._heartbeats.close)
         self._stops = StopKeeper(self._node, self.endpoints, self.wire, config.node_id, folder,
                                  lambda: self._replica.state.keeper.enrolled_names())
         self.resources.callback(self._stops.close)
@@ -179,7 +186,7 @@ class CoordinatorNode(Host):
                                   marked_boot_id(secrets.randbits(RANDOM_BITS)),
                                   self.clock.now_s())
         self._has_begun = False
-        self._read_due_s = self._discard_due_s = 0.0
+        self._read_s = self._read_due_s = self._discard_due_s = 0.0
         self._cadence = Cadence(config)
         period_s = self._cadence.busy_period_s
         self._pace = Pace(period_s, self.metrics, 'consensus_', self.clock.now_s)
@@ -194,7 +201,7 @@ class CoordinatorNode(Host):
         self._presence_out = endpoints.outlet(node, topics.PRESENCE)
         self._presence_in = endpoints.inbox(node, topics.PRESENCE)
         self._raft_in = endpoints.inbox(node, topics.RAFT, coordinator=own)
-        self._raft_out = {}
+        self._raft_out, self._raft_lock = {}, Lock()
         self._envelopes = Envelopes(self.wire, self._config.cluster_id, own)
         for peer in {*self._config.voters, *self._replica.raft.members.all} - {own}:
             self._open_peer(peer)
@@ -269,6 +276,7 @@ class CoordinatorNode(Host):
         # Before the time that has passed counts: whoever was held up has not lost its leader.
         self._listen()
         replica.tick(now_s)
+        self._watch_leader()
         if follows and (self._is_elected or self._cadence.steps_early(now_s)):
             self.pulse.hurry(0.0)
         if replica.leads:
@@ -284,6 +292,11 @@ class CoordinatorNode(Host):
     @property
     def _is_elected(self) -> bool:
         return self._replica.raft.leader_id == self._config.node_id
+
+    def _watch_leader(self) -> None:
+        """Keep a leader's heartbeats going through long work; simulation time waits instead."""
+        if self._is_elected and not self.shared.simulation_time:
+            self._heartbeats.watch()
 
     def _listen(self) -> None:
         """Hand the Raft messages that have come to the replica."""
@@ -358,6 +371,7 @@ class CoordinatorNode(Host):
             # A follower counts one heartbeat of time in one go, and it has listened for two.
             replica.tick(self.pulse.due_s - self._config.heartbeat_s)
         replica.tick(now_s)
+        self._watch_leader()
         orders_at_once = 0 if replica.is_behind else ORDERS_AT_ONCE
         if now_s >= self._read_due_s:
             # Consensus does not wait for what robots say, however much that is.
@@ -375,7 +389,16 @@ class CoordinatorNode(Host):
     def _read(self, now_s, orders_at_once) -> int:
         """Read what robots say; return how many orders to take in along with it."""
         period_s, replica = self._config.traffic_period_s, self._replica
-        done, lag_s = self._talk.hear(now_s), self.clock.now_s() - self._read_due_s
+        began_s = self.clock.now_s()
+        # Once a whole period behind, it reads for as long as its other work has just taken.
+        extra_s = max(0.0, min(began_s - self._read_due_s - period_s, began_s - self._read_s,
+                               _CATCH_UP_SHARE * self._config.lease_s))
+        done = self._talk.hear(began_s, extra_s)
+        self._read_s = self.clock.now_s()
+        replica.note_reading(self._read_s)
+        if extra_s:
+            self._stops.step(self._read_s, self.clock.ros_ns)
+        lag_s = self._read_s - self._read_due_s
         if not done or replica.is_behind:
             self._cadence.note_work(now_s)
         if not done and lag_s < period_s:
@@ -469,8 +492,14 @@ class CoordinatorNode(Host):
 
     def _send_raft(self, message) -> None:
         """Publish one message of consensus."""
-        self._open_peer(message.to).send(self._envelopes.write(
-            message, self._replica.raft.members.group_id or RaftMessage.NO_GROUP))
+        with self._raft_lock:  # a signed publisher numbers its messages
+            self._open_peer(message.to).send(self._envelopes.write(
+                message, self._replica.raft.members.group_id or RaftMessage.NO_GROUP))
+
+    def _send_heartbeat(self, message) -> None:
+        """Publish from the heartbeat thread, which must not open a publisher."""
+        if message.to in self._raft_out:
+            self._send_raft(message)
 
     # -- health ---------------------------------------------------------------------------------
 

@@ -358,6 +358,19 @@ class Raft:
             self._messages = list(filterfalse(may_precede_save, self._messages))
         return early
 
+    def heartbeats(self) -> tuple:
+        """
+        Return a leader's heartbeats without sending them, and the ticks since it has sent any.
+
+        The caller may send copies later, whose `sent_tick` is not ahead of the time. It calls
+        `skip_to` before it hands in their answers.
+        """
+        return self._leadership.heartbeats()
+
+    def skip_to(self, tick: int) -> None:
+        """Let a leader pass over ticks without checking its quorum, whose answers are unread."""
+        self._leadership.skip_to(tick)
+
     def advance(self):
         """Confirm that everything in the last Ready is done."""
         if self._applied_on_advance is None:

@@ -40,13 +40,13 @@ class Leadership:
                  '_voices', '_quorum', '_own_counts', '_is_leaving', '_past_lives',
                  '_opening_index', '_started_tick', '_since_heartbeat', '_heartbeat_due',
                  '_flushed_index', '_must_feed', '_commit_at_heartbeat', '_read_round',
-                 '_reads_to_start', '_reads')
+                 '_reads_to_start', '_reads', '_spoke_tick')
 
     def __init__(self, raft, opening_index):
         """Begin with the entry at `opening_index`, the first of this term."""
         self._raft = raft
         self._opening_index = opening_index
-        self._started_tick = raft.tick_count
+        self._started_tick = self._spoke_tick = raft.tick_count
         self._progress = {}
         self._voices = []
         self._quorum = 0
@@ -92,6 +92,16 @@ class Leadership:
                 raft.term, None,
                 f'no quorum has responded for {raft.tick_count - since} ticks')
 
+    def skip_to(self, tick):
+        """Pass over ticks in which copies of `heartbeats` were sent; the next one is a check."""
+        self._raft.tick_count = self._spoke_tick = tick
+        self._since_heartbeat = self._raft.config.heartbeat_ticks
+
+    def heartbeats(self):
+        """Return a heartbeat for each follower, and the ticks since the last; nothing changes."""
+        return (tuple(self._heartbeat(*peer) for peer in self._progress.items()),
+                0 if self._heartbeat_due else self._raft.tick_count - self._spoke_tick)
+
     def quorum_contact_tick(self):
         """Return the send tick of the newest word that a majority has answered, or None."""
         own = self._raft.tick_count if self._own_counts else -1
@@ -110,9 +120,11 @@ class Leadership:
             return
         self._heartbeat_due = self._must_feed = False
         self._flushed_index = last_index
+        if speak:
+            self._spoke_tick = self._raft.tick_count
         for peer_id, peer in self._progress.items():
             if not self._feed(peer_id, peer) and speak:
-                self._send_heartbeat(peer_id, peer)
+                self._raft.send(self._heartbeat(peer_id, peer))
 
     def _feed(self, peer_id, peer):
         """Send entries, or a snapshot, as far as flow control allows; True if any went."""
@@ -126,22 +138,22 @@ class Leadership:
         while (peer.next_index <= log.last_index and not peer.probing
                and len(peer.inflight) < raft.config.max_inflight):
             entries = log.batch(peer.next_index, raft.config.max_batch_bytes)
-            self._send_append(peer_id, peer, peer.next_index - 1, entries)
+            raft.send(self._append(peer_id, peer, peer.next_index - 1, entries))
             peer.sent_entries(entries[-1].index)
             sent = True
         return sent
 
-    def _send_heartbeat(self, peer_id, peer):
-        """Send an append without entries, joined where the follower should be by now."""
+    def _heartbeat(self, peer_id, peer):
+        """Return an append without entries, joined where the follower should be by now."""
         base_index = self._raft.log.base_index
         prev_index = base_index if peer.state is SNAPSHOT else peer.next_index - 1
-        self._send_append(peer_id, peer, max(prev_index, base_index), ())
+        return self._append(peer_id, peer, max(prev_index, base_index), ())
 
-    def _send_append(self, peer_id, peer, prev_index, entries):
+    def _append(self, peer_id, peer, prev_index, entries):
         raft = self._raft
-        raft.send(Append(
+        return Append(
             peer_id, raft.config.node_id, raft.term, prev_index, raft.log.term_at(prev_index),
-            entries, raft.commit_index, raft.tick_count, self._read_round, peer.admits))
+            entries, raft.commit_index, raft.tick_count, self._read_round, peer.admits)
 
     def _feed_snapshot(self, peer_id, peer):
         """

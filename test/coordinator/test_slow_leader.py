@@ -13,7 +13,10 @@ from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
 from robot_swarm_orch.coordinator.assignment.order_queue import OrderQueue
 from robot_swarm_orch.coordinator.replica import Lifeline
+from robot_swarm_orch.coordinator.replication.keep_alive import step_limit_s
+from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.nodes.coordinator.heartbeat_thread import BusyHeartbeats
 from robot_swarm_orch.raft import Role
 from robot_swarm_orch.types import OrderState
 
@@ -21,10 +24,10 @@ from robot_swarm_orch.types import OrderState
 class SlowGroup(Group):
     """A group in which time passes for the others while one works."""
 
-    def __init__(self, robots=0):
+    def __init__(self, robots=0, replicas=3):
         """Start with a leader."""
         self._unread = []
-        super().__init__(robots=robots)
+        super().__init__(robots=robots, replicas=replicas)
         self.run(seconds=4.0 if robots else 1.0)
 
     def lifeline(self, voter):
@@ -42,6 +45,18 @@ class SlowGroup(Group):
             self._unread += [message for _, message, _ in self._mail if message.to == voter]
             self.step()
         self.replicas[voter] = replica
+
+    def work(self, voter, *pieces):
+        """Hold one up beside its heartbeat thread; pieces: (seconds, whether it computes)."""
+        replica, cpu_s, wake_s = self.replicas[voter], 0.0, 0.0
+        thread = BusyHeartbeats(replica.config, replica.keep_alive, self.lifeline(voter).send,
+                                lambda: cpu_s)
+        for seconds, computes in pieces:
+            for _ in range(round(seconds / STEP_S)):
+                self.hold_up(voter, STEP_S)
+                cpu_s += computes * 0.1 * STEP_S
+                if self.now_s >= wake_s:
+                    wake_s = self.now_s + thread.step(self.now_s)
 
     def terms(self):
         """Return the terms that replicas are in."""
@@ -65,6 +80,95 @@ def test_a_short_stall_of_all_coordinators_together_causes_no_election(stall_s, 
     group.now_s += stall_s
     group.run(seconds=1.0)
     assert group.leader and (group.terms() == terms) == stays
+
+
+@pytest.mark.parametrize('replicas', (1, 3))
+@pytest.mark.parametrize('has_thread', (True, False))
+def test_a_leader_keeps_its_term_through_long_steps_only_by_its_thread(
+        monkeypatch, replicas, has_thread):
+    group, decide, steps_s = SlowGroup(1, replicas), Traffic.decide, [0.4, 2.0, 0.7]
+    leader, terms = group.leader, group.terms()
+
+    def slowly(*given):
+        if steps_s and has_thread:
+            group.work(leader, (steps_s.pop(), True))
+        elif steps_s and group.leader == leader:
+            group.hold_up(leader, steps_s.pop())
+        return decide(*given)
+    monkeypatch.setattr(Traffic, 'decide', slowly)
+    group.submit(move('o'))
+    group.run(until=lambda: not steps_s or group.terms() != terms)
+    group.run(seconds=0.5)
+    assert (group.terms() == terms) == has_thread
+    if has_thread:
+        group.run(until=lambda: group.status('o').state == OrderState.DONE)
+        assert group.terms() == terms and not group.replicas[leader].raft.messages_refused
+        assert all(lease.duration_s <= CoordinatorConfig.lease_s for _, lease in group.leases)
+
+
+def time_to_election_s(hold_up):
+    """Return how long after a leader has begun to be held up another term begins."""
+    group, step = SlowGroup(), SlowGroup.step
+    began_s, terms, elected_s = group.now_s, group.terms(), []
+
+    def watched():
+        step(group)
+        elected_s.extend([group.now_s] * (group.terms() != terms))
+    group.step = watched
+    hold_up(group, group.leader)
+    return elected_s[0] - began_s
+
+
+def test_a_leader_that_waits_is_replaced_as_soon_as_without_the_thread():
+    alone_s = time_to_election_s(lambda group, leader: group.hold_up(leader, 1.0))
+    assert time_to_election_s(lambda group, leader: group.work(leader, (1.0, False))) == alone_s
+    assert time_to_election_s(lambda group, leader: group.work(
+        leader, (1.0, True), (1.0, False))) < 1.0 + CoordinatorConfig.election_min_s + 6 * STEP_S
+
+
+def test_a_leader_that_computes_for_ever_is_replaced():
+    limit_s = step_limit_s(CoordinatorConfig())
+    assert limit_s < time_to_election_s(
+        lambda group, leader: group.work(leader, (4.0, True))) < limit_s + 0.25
+
+
+def test_a_busy_leader_that_is_cut_off_is_replaced_as_soon_and_renews_no_lease():
+    def busy(group, leader):
+        group.cut.add(leader)
+        group.work(leader, (1.0, True))
+        group._unread.clear()
+        old = group.replicas[leader]
+        assert old.keep_alive.covered and old.poll(group.now_s).lease is None
+        old.tick(group.now_s + STEP_S)
+        assert old.poll(group.now_s + STEP_S).lease is None and not old.leads
+    assert time_to_election_s(busy) <= time_to_election_s(
+        lambda group, leader: group.hold_up(leader, 1.0))
+
+
+def test_a_leader_that_was_away_is_not_revived_by_its_thread():
+    group = SlowGroup()
+    leader = group.leader
+    group.now_s += 0.4  # all of them were frozen
+    group.work(leader, (0.1, True))
+    old = group.replicas[leader]
+    old.poll(group.now_s)
+    assert old.keep_alive.covered is None and old.raft.last_step_down.startswith('stalled')
+
+
+def test_decisions_that_outlast_their_period_take_turns_with_reading(monkeypatch):
+    group, decide, done = SlowGroup(robots=1), Traffic.decide, []
+    replica = group.replicas[group.leader]
+
+    def slowly(*given):
+        done.append('decide')
+        group.work(replica.config.node_id, (0.2, True))
+        return decide(*given)
+    monkeypatch.setattr(Traffic, 'decide', slowly)
+    for _ in range(3):
+        done.append('read')
+        replica.note_reading(group.now_s)
+        group.run(seconds=0.8)
+    assert done == ['read', 'decide'] * 3
 
 
 def test_a_busy_leader_without_followers_gives_up():

@@ -39,7 +39,7 @@ def leader(monkeypatch):
     talk = module.RobotTopics(None, SimpleNamespace(inbox=inbox, frames=None), wire, replica,
                               SimpleNamespace(ack=lambda ack: None), ())
     return SimpleNamespace(
-        heard=heard, wire=wire, read=lambda: talk.hear(1.0),
+        heard=heard, wire=wire, read=lambda **more: talk.hear(1.0, **more),
         come=lambda reports=(), acks=(), bids=(): come.update({
             topics.ROBOT_REPORT: reports, topics.COMMAND_ACK: acks, topics.BID: bids}))
 
@@ -73,3 +73,9 @@ def test_strangers_by_the_thousand_are_not_kept(leader, monkeypatch):
     monkeypatch.setattr(module, 'ROBOTS_MAX', 2)
     leader.come([report(name, 1) for name in ('r001', 'r002', 'r003')] + [report('r001', 2)])
     assert leader.read() and leader.heard == [('r001', 2), ('r002', 1)]
+
+
+def test_a_leader_that_is_behind_reads_for_longer(leader, monkeypatch):
+    monkeypatch.setattr(module, 'READING_S', -1.0)
+    leader.come([report('r001', 1), report('r002', 1)])
+    assert leader.read(extra_s=60.0) and len(leader.heard) == 2

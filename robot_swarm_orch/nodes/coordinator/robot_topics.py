@@ -51,11 +51,12 @@ class RobotTopics:
                 self._endpoints.outlet(self._node, topics.COMMAND, robot=robot))
         return True
 
-    def hear(self, now_s: float) -> bool:
+    def hear(self, now_s: float, extra_s: float = 0.0) -> bool:
         """
         Hand answers, bids and reports to the replica; False if there is no time for all reports.
 
-        Answers come first and whole: orders go on by them, while a report is said again.
+        Answers come first and whole: orders go on by them, while a report is said again. Reports
+        are read for `extra_s` longer than usual.
         """
         wire, replica, reports = self._wire, self._replica, self._reports
         if self._endpoints.frames is not None:
@@ -75,7 +76,7 @@ class RobotTopics:
             if said is not None and (said[1] in reports or len(reports) < ROBOTS_MAX):
                 reports[said[1]] = data
         # From here on: else a leader that is slow to sort many reports would read none of them.
-        until_s = time.monotonic() + READING_S
+        until_s = time.monotonic() + READING_S + extra_s
         while reports:
             data = reports.pop(next(iter(reports)))
             report = wire.hear(wire.read_report_bytes, data)
