@@ -8,10 +8,14 @@ Programs that only import this package are not affected.
 
 from contextlib import contextmanager, suppress
 import gc
+from importlib import import_module
 import os
-from typing import Iterator
+import sys
+from typing import Any, Dict, Iterator
 
 _USUAL_THRESHOLDS = gc.get_threshold()
+_MESSAGE_GENERATOR = 'rosidl_generator_py.generate_py_impl'
+_NUMPY_TOOLS = ('f2py', 'testing')
 _program = ''
 
 
@@ -23,6 +27,22 @@ def prepare(program: str) -> None:
         os.environ.setdefault('NUMBA_DISABLE_JIT', '1')  # as the launch files do: `compiled.py`
     if program.endswith('_node'):
         _shorten_imports()  # the node sets its own thresholds once it is configured
+
+
+def skip_unused_imports() -> None:
+    """Keep a node's libraries from importing their development tools; call it after `prepare`."""
+    if not _program.endswith('_node'):
+        return
+    # Message types import this package, which does without its code generator if that fails.
+    modules: Dict[str, Any] = sys.modules
+    modules[_MESSAGE_GENERATOR] = None
+    with suppress(ImportError):
+        import_module('rosidl_generator_py')
+    del modules[_MESSAGE_GENERATOR]
+    # SciPy runs `from numpy import *`. These modules still load when they are used.
+    with suppress(ImportError):  # the node's own import reports it
+        numpy: Any = import_module('numpy')
+        numpy.__all__ = [name for name in numpy.__all__ if name not in _NUMPY_TOOLS]
 
 
 def before_client_imports() -> None:

@@ -9,9 +9,12 @@ The wrappers hold rcl's own bound methods, so they add no call to a control tick
 """
 
 from contextlib import ExitStack
+import inspect
+from types import FrameType
 from typing import Any, Callable, Dict, Iterable, Optional, Sequence, Tuple
 
 from rclpy.context import Context
+from rclpy.impl import rcutils_logger
 from rclpy.impl.implementation_singleton import rclpy_implementation as _rclpy
 from rclpy.node import Node
 from rclpy.parameter import Parameter
@@ -21,6 +24,27 @@ from rclpy.waitable import NumberOfEntities, Waitable
 def parameter_overrides(node: Node) -> Dict[str, Parameter]:
     """Return the parameters that a node was started with; changes count when one is declared."""
     return node._parameter_overrides
+
+
+class _InspectWithoutSource:
+    """The module `inspect`, but `getframeinfo` leaves the source lines out."""
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(inspect, name)
+
+    @staticmethod
+    def getframeinfo(frame: FrameType) -> inspect.Traceback:
+        return inspect.getframeinfo(frame, context=0)
+
+
+def log_without_source_lines() -> None:
+    """
+    Keep rclpy's logger from looking up the source of its callers, of which it uses only the name.
+
+    For that, the first message of a process resolves the path of every loaded module. This takes
+    longer than a control tick.
+    """
+    rcutils_logger.inspect = _InspectWithoutSource()
 
 
 class Handle:

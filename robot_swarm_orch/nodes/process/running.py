@@ -26,6 +26,7 @@ from robot_swarm_orch.nodes.process.crash_reports import CrashReports
 from robot_swarm_orch.nodes.process.executor_gate import ExecutorGate
 from robot_swarm_orch.nodes.process.network_watch import (
     Network, NetworkWatch, PERIOD_S, read_network)
+from robot_swarm_orch.nodes.process.rclpy_internals import log_without_source_lines
 from robot_swarm_orch.nodes.process.restart import restart_at_exit
 from robot_swarm_orch.nodes.process.wait_set import wake_all
 from robot_swarm_orch.operations.bringup.middleware import stays_on_host
@@ -157,6 +158,7 @@ def entry_point(kind: Callable[..., Any], takes_arguments: bool = False) -> Call
 def _init(args: Optional[List[str]]) -> None:
     """Start rclpy; ConfigError for arguments or parameter files that ROS does not understand."""
     check_files(sys.argv if args is None else args)
+    log_without_source_lines()
     try:
         rclpy.init(args=args, signal_handler_options=SignalHandlerOptions.NO)
     except RuntimeError as error:  # the base of rclpy's own errors
