@@ -6,6 +6,9 @@ The simulator's side of simulation time: how fast it runs, and how far.
 Two mechanisms work together. The limit is hard: time never passes the moment until which the
 slowest process can be left alone. The rate is soft: it follows what the machine achieves, so that
 time flows evenly and messages take as little simulated time as possible.
+
+Even a machine with CPU time to spare holds time up for a moment now and then. The rate makes up
+for that, or the requested speed could be approached but never reached.
 """
 
 from collections import deque
@@ -19,6 +22,11 @@ from robot_swarm_orch.domain.simtime.state import (
 WINDOW_S = 1.0
 # The rate is this much above what the last window achieved, and more if nothing held time up.
 HEADROOM, HEADROOM_IDLE = 1.25, 2.0
+# Lost time is made up at a speed that is higher by at most this share, and only this much of it
+# [s, real].
+CATCH_UP, BEHIND_MAX_S = 0.1, 2.0
+# Nothing is made up after a window below this share of the speed, or one with a lowered rate.
+OVERLOAD = 0.5
 # A process without an acknowledgement for this long is no longer waited for [s, real]. One on this
 # machine gets longer, since it can be seen to run.
 REMOTE_TIMEOUT_S, LOCAL_TIMEOUT_S = 2.0, 30.0
@@ -38,6 +46,7 @@ class Pacer:
         self.run = 0
         self._speed, self._rate, self._factor = speed, self.state.rate, self.state.rate
         self._flowing = self._factor  # the same without the windows in which time stood still
+        self._behind_s = 0.0  # the delay against the requested speed [s, real]
         self._pause_at_s = inf
         self._ahead_s = -inf  # the latest time that a follower has reached by itself
         self._acks: Dict[str, Tuple[TickAck, float]] = {}  # with when each was received
@@ -88,6 +97,7 @@ class Pacer:
             if control.request_id in self._requests:
                 return
             self._requests.append(control.request_id)
+        self._behind_s, self._rate = 0.0, min(self._rate, self._speed)
         if control.command == Command.RESUME:
             self._pause_at_s = inf
         elif control.command == Command.SPEED:
@@ -130,9 +140,14 @@ class Pacer:
             achieved = (time_s - began_time_s) / (steady_s - began_s)
             headroom = HEADROOM_IDLE if achieved >= 0.99 * self.state.rate else HEADROOM
             self._factor = 0.5 * (self._factor + achieved)
+            share = achieved / self._speed
+            is_overloaded = share < OVERLOAD or self._rate < self._speed
+            self._behind_s = 0.0 if is_overloaded else min(BEHIND_MAX_S, max(
+                0.0, self._behind_s + (1.0 - share) * (steady_s - began_s)))
+            wanted = self._speed * (1.0 + min(CATCH_UP, self._behind_s / WINDOW_S))
             if achieved > 0.0:  # a wait for one process says nothing about the machine
                 self._flowing = 0.5 * (self._flowing + achieved)
                 # The better of two measures, so that one hiccup does not slow the next window too.
-                self._rate = min(self._speed, SPEED_MAX,
-                                 max(SPEED_MIN, headroom * max(achieved, self._flowing)))
+                self._rate = max(SPEED_MIN, headroom * max(achieved, self._flowing))
+            self._rate = min(self._rate, wanted, SPEED_MAX)
         self._window = steady_s, time_s

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Simulation time on a made-up steady clock: it waits for laggards, and outlives its source."""
 
+from itertools import cycle
 from math import inf
 from random import Random
 
@@ -135,6 +136,28 @@ def test_time_runs_on_at_once_after_a_long_wait_for_one_process():
     assert fleet.run(8.0) < 0.05
     fleet.run(2.0)
     assert fleet.run(1.0) == pytest.approx(1.0, abs=0.02)
+
+
+def test_short_waits_are_made_up_for_and_time_never_gets_ahead():
+    costs_s = [0.01] * 180 + ([0.25] + [0.01] * 29) * 5 + [0.01] * 30
+    fleet = Fleet([costs_s.pop])
+    fleet.run(2.0)
+    factors = [fleet.run(1.0) for _ in range(22)]
+    assert min(factors) < 0.95 and max(factors) <= 1.0 + rules.CATCH_UP + 1e-6
+    assert sum(factors) == pytest.approx(22.0, abs=0.01)
+
+
+@pytest.mark.parametrize('control', [None, Control(Command.SPEED, 1.0)])
+def test_little_of_a_long_slow_stretch_is_made_up_for_and_none_after_a_command(control):
+    costs_s = cycle([0.13, 0.01, 0.01])
+    fleet = Fleet([lambda: next(costs_s)])
+    assert 0.8 < fleet.run(25.0) < 0.9
+    fleet.processes[0].cost = taking(0.01)
+    fleet.run(1.0)
+    if control:
+        fleet.pacer.control(control)
+    gained_s = 22.0 * (fleet.run(22.0) - 1.0)
+    assert gained_s == pytest.approx(0.0 if control else rules.BEHIND_MAX_S, abs=0.3)
 
 
 def test_a_process_on_another_machine_is_given_up_after_a_timeout():
