@@ -47,6 +47,7 @@ _ONCE = {b'authorization', b'content-length', b'content-type', b'host', b'idempo
 _WITH_TOKEN = (b'authorization', b'sec-websocket-protocol')
 _PLAIN_PATH = re.compile(rb"(?:[A-Za-z0-9/_.~:@!$&'()*+,;=-]|%[0-9A-Fa-f]{2})*").fullmatch
 _PLAIN_NAME = re.compile(r'[^\x00-\x1f\x7f/\\%]*').fullmatch
+_CONTROL_CHARACTER = re.compile(rb'[\x00-\x08\x0a-\x1f\x7f]').search
 _TOKEN_IN_QUERY = re.compile(rb'(?i)(?:^|[&;])(?:access_|id_|auth_)?(?:token|jwt|authorization)=')
 _JSON = re.compile(rb'(?i)application/(?:json|(merge-patch\+json)) *(?:; *charset="?utf-?8"? *)?'
                    ).fullmatch
@@ -323,7 +324,7 @@ def _checked(headers) -> dict:
     for name, value in headers:
         if name in _ONCE and name in seen:
             raise Problem('malformed', f'duplicate header: {name.decode()}')
-        if any(byte < 32 and byte != 9 or byte == 127 for byte in value):
+        if _CONTROL_CHARACTER(value):
             raise Problem('malformed', 'a header contains control characters')
         seen[name] = value
     return seen
