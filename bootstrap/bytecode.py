@@ -5,8 +5,8 @@
 Write bytecode for the packages of the environment that runs this file: `bytecode.py demo|full`.
 
 pip would compile every file on one core, the packages' own test suites included. For the demo this
-compiles only the modules that it imports and the Numba functions of coordinators, which its
-processes would otherwise all do at once.
+compiles only the modules that it imports, which its processes would otherwise all do at once,
+and the Numba functions of its simulation node.
 """
 
 import compileall
@@ -29,14 +29,12 @@ def compile_file(path: Path) -> None:
 
 
 def compile_kernels() -> None:
-    """Fill Numba's cache with the route search and the allocator."""
-    sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
-    from robot_swarm_orch.config import RobotConfig
-    from robot_swarm_orch.coordinator.assignment.strategies import warm_up
-    from robot_swarm_orch.routing.planning import Planner
+    """Fill Numba's cache with the lidar and the bodies of the simulation node."""
+    root = Path(__file__).resolve().parents[1]
+    sys.path.insert(0, str(root))
+    from robot_swarm_orch.sim.kernels import load_kernels
     from robot_swarm_orch.site import load_site
-    Planner(load_site({'nodes': {'a': [0, 0], 'b': [4, 0]}, 'edges': [['a', 'b']]}), RobotConfig())
-    warm_up()
+    load_kernels(load_site(root / 'config' / 'site.yaml'), 2)
 
 
 def count(results: Iterable[Any], total: int) -> None:

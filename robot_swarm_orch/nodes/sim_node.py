@@ -40,6 +40,7 @@ from robot_swarm_orch.sim.day.forklift_tracker import ForkliftTracker
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
 from robot_swarm_orch.sim.hardware.lidars import parse_lidars
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacles
+from robot_swarm_orch.sim.kernels import load_kernels
 from robot_swarm_orch.sim.world import World
 from rosgraph_msgs.msg import Clock as ClockMsg
 
@@ -94,6 +95,7 @@ class SimNode(Host):
         self._world = World(
             self.site, self.site.place_robots(options.robot_count), self._config, options.seed,
             options.world_options(), parse_obstacles(options.obstacles))
+        load_kernels(self.site, options.robot_count)
         self._asked_in = self.endpoints.inbox(self, topics.DEVICE_REQUEST)
         self._doors_out = self.endpoints.outlet(self, topics.DEVICE_STATE)
         self._tracker = ForkliftTracker()

@@ -175,9 +175,10 @@ def _drain(battery, v, w, at_chargers, capacities, drive_s, charge_s, dt):
 
 
 @compiled
-def _starts_or_stops(v, w, was_moving):
-    """Return whether any body has begun or ceased to move."""
-    return (((np.abs(v) > MOVING) | (np.abs(w) > MOVING)) != was_moving).any()
+def _mark_starts_and_stops(v, w, was_moving, changed):
+    """Mark the bodies that have begun or ceased to move."""
+    for i in each(len(v)):
+        changed[i] = ((np.abs(v[i]) > MOVING) | (np.abs(w[i]) > MOVING)) != was_moving[i]
 
 
 class World:
@@ -355,11 +356,11 @@ class World:
         self._work()
         if self.options.physics == 'gazebo':
             self._show()
-        if _starts_or_stops(self.bodies.v, self.bodies.w, self._moving):
-            moving = (np.abs(self.v) > MOVING) | (np.abs(self.w) > MOVING)
-            for robot in (moving != self._moving).nonzero()[0]:
-                self.note('moves' if moving[robot] else 'rests', robot)
-            self._moving = moving
+        changed = np.empty_like(self._moving)
+        _mark_starts_and_stops(self.bodies.v, self.bodies.w, self._moving, changed)
+        for robot in changed.nonzero()[0].tolist():
+            self._moving[robot] ^= True
+            self.note('moves' if self._moving[robot] else 'rests', robot)
         self._at_chargers = self._find_at_chargers()
         if self.obstacles or self._touching:
             self._note_touches()

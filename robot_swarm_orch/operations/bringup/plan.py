@@ -19,6 +19,7 @@ from robot_swarm_orch.about import share_dir
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.domain.node_kinds import kind_of, KINDS, parameter_names
 from robot_swarm_orch.domain.simtime.state import speed_text
+from robot_swarm_orch.operations.bringup.compiled_simulator import simulator_environment
 from robot_swarm_orch.operations.bringup.middleware import (  # noqa: F401 (released)
     one_host_environment)
 from robot_swarm_orch.operations.bringup.rviz_robots import show_camera, show_robots, show_site
@@ -340,7 +341,8 @@ def sim_process(plan: FleetPlan) -> ProcessSpec:
     # The simulation is the source of time: it must not wait for itself.
     return _process(plan, 'sim', own,
                     {'use_sim_time': False, 'publish_clock': plan.use_sim_time},
-                    yielding=plan.yielding - {'use_sim_time'})
+                    yielding=plan.yielding - {'use_sim_time'},
+                    environment=simulator_environment(len(plan.robots)))
 
 
 def viz_process(plan: FleetPlan) -> ProcessSpec:

@@ -147,8 +147,9 @@ class GazeboBodies(WheeledBodies):
         """Let Gazebo make one step."""
         yaw, after = self._at[:, 2], self._felt
         c, s = np.cos(yaw), np.sin(yaw)
+        bases = self._bases(BASE_KG + self._load_kg, c, s)
         for _ in range(self._wheel_steps):
-            after = self._drive(after, target_v, target_w, c, s)
+            after = self._drive(bases, after, target_v, target_w, c, s)
         self._hold(after)
         self._carry_over(after, c, s)
         along, across, turning = (
@@ -158,18 +159,17 @@ class GazeboBodies(WheeledBodies):
             along * c - across * s, along * s + across * c, turning * self._inertias_m2]))
         self._find_speeds(there, after)
 
-    def _drive(self, now: Moving, target_v: np.ndarray, target_w: np.ndarray, c: np.ndarray,
-               s: np.ndarray) -> Moving:
+    def _drive(self, bases: Bases, now: Moving, target_v: np.ndarray, target_w: np.ndarray,
+               c: np.ndarray, s: np.ndarray) -> Moving:
         """Return how bodies would move after a step of the wheels if nothing were in their way."""
         step_s = self._step_s / self._wheel_steps
-        mass = BASE_KG + self._load_kg
-        push_x, push_y = self._pushed(step_s).T * step_s / mass
+        push_x, push_y = self._pushed(step_s).T * step_s / bases.mass_kg
         coasting = _coasting(now, step_s)
         pushed = Moving(coasting.along + push_x * c + push_y * s,
                         coasting.across - push_x * s + push_y * c, coasting.turning)
         torques = self._torques(step_s, target_v, target_w, self._spins)
-        after, self._spins = roll(self._bases(mass, c, s), pushed,
-                                  self._spins + torques * step_s / WHEEL_KGM2, step_s)
+        after, self._spins = roll(bases, pushed, self._spins + torques * step_s / WHEEL_KGM2,
+                                  step_s)
         return after
 
     def _bases(self, mass: np.ndarray, c: np.ndarray, s: np.ndarray) -> Bases:

@@ -13,6 +13,7 @@ times over: each takes what is its own along the heading, and half of what both 
 from typing import NamedTuple, Tuple
 
 import numpy as np
+from robot_swarm_orch.util.compiled import compiled, each
 
 # How often wheels correct what slides, unless they have little left to correct [N s].
 _ROUNDS, _LITTLE_NS = 6, 1e-6
@@ -48,21 +49,35 @@ def roll(bases: Bases, moving: Moving, spins: np.ndarray, step_s: float
     What they are given is how they would move without a floor: motors and pushes included.
     """
     arm, radii = bases.half_track_m[:, None] * _SIDES, bases.radii_m
-    mass, inertia = bases.mass_kg[:, None], bases.inertia_kgm2[:, None]
-    gives = 1.0 / (1.0 / mass + arm ** 2 / inertia + radii ** 2 / bases.wheel_inertia_kgm2)
-    most = bases.holds_n * step_s
-    along, across, turning = (speed[:, None] for speed in moving)
-    spin = spins
-    pushed = np.zeros((2, *spins.shape))  # impulses along and across, of each wheel [N s]
+    gives = 1.0 / (1.0 / bases.mass_kg[:, None] + arm ** 2 / bases.inertia_kgm2[:, None]
+                   + radii ** 2 / bases.wheel_inertia_kgm2)
+    speeds, spins = np.array(moving), spins.copy()
+    pushed, more = np.zeros((2, 2, *spins.shape))  # impulses along and across [N s]
+    most = np.ascontiguousarray(bases.holds_n * step_s)
     for _ in range(_ROUNDS):
-        wanted = pushed - np.stack([gives * (along + arm * turning - radii * spin),
-                                    np.broadcast_to(0.5 * mass * across, spins.shape)])
-        wanted *= np.minimum(1.0, most / np.maximum(np.hypot(*wanted), 1e-12))
-        more, pushed = wanted - pushed, wanted
-        along = along + more[0].sum(axis=1, keepdims=True) / mass
-        across = across + more[1].sum(axis=1, keepdims=True) / mass
-        turning = turning + (arm * more[0]).sum(axis=1, keepdims=True) / inertia
-        spin = spin - radii * more[0] / bases.wheel_inertia_kgm2
+        _correct(bases.mass_kg, bases.inertia_kgm2, bases.wheel_inertia_kgm2, arm, radii, gives,
+                 most, speeds, spins, pushed, more)
         if np.abs(more).max(initial=0.0) < _LITTLE_NS:
             break
-    return Moving(along[:, 0], across[:, 0], turning[:, 0]), spin
+    return Moving(*speeds), spins
+
+
+@compiled
+def _correct(mass: np.ndarray, inertia: np.ndarray, wheel_inertia: float, arm: np.ndarray,
+             radii: np.ndarray, gives: np.ndarray, most: np.ndarray, speeds: np.ndarray,
+             spins: np.ndarray, pushed: np.ndarray, more: np.ndarray) -> None:
+    """Let each wheel correct what slides, in place; `more` gets what that adds to `pushed`."""
+    for i in each(len(mass)):
+        for side in range(2):
+            along = pushed[0, i, side] - gives[i, side] * (
+                speeds[0, i] + arm[i, side] * speeds[2, i] - radii[i, side] * spins[i, side])
+            across = pushed[1, i, side] - 0.5 * mass[i] * speeds[1, i]
+            share = np.minimum(1.0, most[i, side] / np.maximum(np.hypot(along, across), 1e-12))
+            along, across = along * share, across * share
+            more[0, i, side] = along - pushed[0, i, side]
+            more[1, i, side] = across - pushed[1, i, side]
+            pushed[0, i, side], pushed[1, i, side] = along, across
+            spins[i, side] -= radii[i, side] * more[0, i, side] / wheel_inertia
+        speeds[0, i] += (more[0, i, 0] + more[0, i, 1]) / mass[i]
+        speeds[1, i] += (more[1, i, 0] + more[1, i, 1]) / mass[i]
+        speeds[2, i] += (arm[i, 0] * more[0, i, 0] + arm[i, 1] * more[0, i, 1]) / inertia[i]
