@@ -160,7 +160,8 @@ class Radio:
             self._receive_news(news)
         self._receive_leader()
         for query, (caller, calls) in self._services.items():
-            for number, response in caller.answers():
+            # A second answer to a call must be taken too, or it ends every wait.
+            for number, response in caller.answers() if calls or self.ears.is_answered else ():
                 asked = calls.pop(number, None)
                 answer = None if asked is None else wire.hear(partial(query.read, wire), response)
                 if answer is not None:

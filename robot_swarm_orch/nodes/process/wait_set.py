@@ -33,6 +33,7 @@ class WaitSet:
         self._desks, self._callers, self._bell = tuple(desks), tuple(callers), bell
         self._heard: Sequence[int] = ()
         self.is_called = False  # whether the last wait found a call
+        self.is_answered = False  # or the answer to one
         self._wakeup = bell or Wakeup(context)
         with _bells_lock:
             _bells.add(self._wakeup)
@@ -48,9 +49,10 @@ class WaitSet:
         for desk in self._desks:
             desk.is_quiet = not called or desk.handle.key not in called
         self.is_called, self._heard = bool(called), ready('subscription')
+        self.is_answered = bool(self._callers and ready('client'))
         if also is not None:
             self._heard = [key for key in self._heard if key != also.handle.key]
-        return bool(called or self._heard or self._callers and ready('client')
+        return bool(called or self._heard or self.is_answered
                     or self._bell and ready('guard_condition'))
 
     def heard_only(self, inbox: Inbox) -> bool:
