@@ -22,6 +22,9 @@ _QUEUE_PERIOD_S = 1.0
 _FADING = 0.9        # share of the worst overrun that is still expected after one more trip
 _TRIAL = 0.05        # what a robot loses on a charger until it is known to have failed
 
+_DETOUR_SHARE = 0.33
+"""A robot that waits for a charger spends at most this share of its charge on parking."""
+
 
 class Forecast:
     """The energy needs of a fleet's robots; `update` comes before each decision."""
@@ -100,6 +103,11 @@ class Forecast:
         if robot not in self._to_charger:
             self._to_charger[robot] = self._trip(robot, ())
         return self._to_charger[robot]
+
+    def affords_detour(self, robot: str, node: int) -> bool:
+        """Return whether a robot has the charge to wait for a charger at another node."""
+        extra = self._trip(robot, (node,)) - self.to_charger(robot)
+        return bool(extra <= _DETOUR_SHARE * self.view.battery(robot))
 
     def making_way(self, robot: str) -> float:
         """Return what making way for one trip can cost a robot, with the wait for others."""

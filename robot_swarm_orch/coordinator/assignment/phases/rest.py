@@ -53,7 +53,9 @@ class Rest(Phase):
         latest = self.state.ended.newest() if view.config.park_near_demand else ()
         places.update(parking.places_to_park(
             view, robots, leaving, latest, plan.spare, round_.load, self.fleet.plugins,
-            places.values(), round_.trips.should_stay))
+            places.values(), lambda name, node: (
+                name in plan.waiting and not self.fleet.forecast.affords_detour(name, node)
+                or round_.trips.should_stay(name, node))))
         for name in [name for name in leaving if name not in places][:AT_ONCE]:
             with WorkingOn(name):
                 if place := parking.aside(view, name, places.values(), plan.leaving.get(name, '')):
