@@ -25,7 +25,7 @@ from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.rounded_track import RoundTrack
 from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import CommandKind, Mode, Reason, Scan
+from robot_swarm_orch.types import CommandKind, Mode, Pose, Reason, Scan
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -228,6 +228,16 @@ def test_who_finds_something_behind_a_corner_waits_at_its_node_until_that_is_gon
     while rig.base.now_s < 50.0:
         tick()
     assert abs(rig.base.y - 6.0) < 0.05
+
+
+@pytest.mark.parametrize('outward_m, is_met', [(0.0, False), (0.09, True), (-0.09, False)])
+def test_a_robot_that_runs_wide_of_its_curve_stops_for_what_is_beside_it(outward_m, is_met):
+    site = load_site({'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [4, 4]},
+                      'edges': [['a', 'b'], ['b', 'c']]})
+    base = RoundTrack(Roadmap(site), CONFIG, (0, 1, 2)).base(frozenset((0, 1, 2)), 0.0, 0.0)
+    gap_m, pose = 0.8, Pose(base.corner.start_m - 0.5, -outward_m, 0.0)
+    box_x_m, box_y_m = np.array([0.4]), np.array([-gap_m - 0.05 - pose.y_m])
+    assert (base.room_m(pose, box_x_m, box_y_m, gap_m) < 1.0) == is_met
 
 
 def test_there_is_no_way_round_where_a_robot_has_to_stop_or_at_sharp_angles():

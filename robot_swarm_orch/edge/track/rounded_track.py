@@ -9,7 +9,7 @@ passed at the end. Who has stood in a curve for a moment leaves it: that robot s
 of the two edges, and goes on by that. So it gets to the node, if the way behind that is barred.
 """
 
-from math import inf, nan
+from math import cos, inf, nan, sin
 from typing import FrozenSet, Iterable, List, Optional, Tuple
 
 import numpy as np
@@ -29,6 +29,9 @@ _STANDS_S = 1.0
 # A robot that faces along a curve within this angle has come by it [rad].
 _ALONG_RAD = 1.0
 _IN_LINE_M = 0.001
+
+_ON_CURVE_M = 0.02
+"""The gaps that robots keep in a curve allow for this much deviation from it."""
 
 
 class RoundBase(Base):
@@ -85,8 +88,21 @@ class RoundBase(Base):
         return self.spot(pose.x_m, pose.y_m).way_m > self.corner.start_m - LOOKS_M
 
     def room_m(self, pose: Pose, x_m: np.ndarray, y_m: np.ndarray, gap_m: float) -> float:
-        """Return how far to go until one of some points, given from here, is nearer than a gap."""
-        way_m, x_m, y_m = self.spot(pose.x_m, pose.y_m).way_m, x_m + pose.x_m, y_m + pose.y_m
+        """
+        Return how far to go until one of some points, given from here, is nearer than a gap.
+
+        A robot that is beside its curve may get back onto it, or stay beside it.
+        """
+        spot, x_m, y_m = self.spot(pose.x_m, pose.y_m), x_m + pose.x_m, y_m + pose.y_m
+        room_m = self._room_on_curve_m(spot.way_m, x_m, y_m, gap_m)
+        if abs(spot.left_m) <= _ON_CURVE_M:
+            return room_m
+        return min(room_m, self._room_on_curve_m(
+            spot.way_m, x_m + spot.left_m * sin(spot.yaw_rad),
+            y_m - spot.left_m * cos(spot.yaw_rad), gap_m))
+
+    def _room_on_curve_m(self, way_m: float, x_m: np.ndarray, y_m: np.ndarray,
+                         gap_m: float) -> float:
         if not self._bent_lead:
             return self.corner.room_m(way_m, x_m, y_m, gap_m)
         here_m = way_m + self.lead_m  # from the start of each edge in turn
