@@ -46,7 +46,7 @@ class EnergyManager:
     def reset(self) -> None:
         """Forget the plan and all recalls."""
         self.plan = ChargingPlan()
-        self._released: Dict[str, float] = {}  # robot -> the charge that its last order lacked
+        self._released: Dict[str, float] = {}  # robot -> the charge it needs for a new order
         self._moved_s: Dict[str, float] = {}
         self.loaded: Dict[str, float] = {}
         self._unwatched: List[str] = []        # robots that this round has yet to check
@@ -79,6 +79,9 @@ class EnergyManager:
         self.plan.busy.update(name for name in self.plan.waiting if name in self._released
                               and not forecast.health.is_failing(name))
         for name, successor in list(self.plan.leaving.items()):
+            low = self._view.config.charge_below
+            if successor and self._view.battery(name) < low:  # it only takes turns
+                self._released.setdefault(name, low)
             order = state.live.get(state.robots[name].order_id)
             if order is not None and name not in loaded:
                 del self.plan.leaving[name]
