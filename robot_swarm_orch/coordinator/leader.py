@@ -481,7 +481,7 @@ class Leader:
 
     def _start_dispatch(self) -> None:
         self.availability = Availability(self._parts, self.state, self.reports, self.batteries,
-                                         self.commanding.why_not_begin)
+                                         self.commanding)
         self.availability.waits = ExpectedWaits(proxy(self.availability), self.traffic.scheduling)
         self.availability.intents = self.traffic.intents
         self.dispatch = Dispatch(self.availability, self.commanding.to_place, self.term)

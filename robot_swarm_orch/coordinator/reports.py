@@ -31,15 +31,27 @@ _UNFIT = frozenset((Reason.EMERGENCY, Reason.POSE, Reason.FENCED))
 _OF_MODE = {Mode.MANUAL: Bar.MANUAL, Mode.JOINING: Bar.JOINING}
 
 
+def _bar_of(report):
+    """Return what a report shows to keep its robot from commands (Bar), None if nothing."""
+    if report.emergency_stop:
+        return Bar.STOPPED
+    if report.mode != Mode.AUTOMATIC:
+        return _OF_MODE.get(report.mode, Bar.NOT_READY)
+    if 'unavailable' in report.errors:  # a VDA 5050 vehicle that takes no orders
+        return Bar.NOT_READY
+    return Bar.NOT_READY if report.safety in _UNFIT or not report.held else None
+
+
 class _Heard:
     """What was heard of one robot; times are -inf-like `since_s` until it speaks."""
 
     __slots__ = ('incarnation', 'report', 'seq', 'heard_s', 'any_s', 'joining', 'joining_s',
-                 'refused_s', 'double_s', 'pair', 'any_report', 'lost_s')
+                 'refused_s', 'double_s', 'pair', 'any_report', 'lost_s', 'bar')
 
     def __init__(self, since_s):
         self.incarnation = -1
         self.report = self.any_report = None
+        self.bar = Bar.OFFLINE  # what `report` shows to keep it from commands
         self.seq = 0
         self.pair = None  # (robot, seq), if a lease can renew what it does
         self.heard_s = since_s
@@ -144,6 +156,7 @@ class ReportBook:
         if 0 < heard.seq < report.seq - 1:
             heard.lost_s = now_s
         heard.report, heard.seq, heard.heard_s = report, report.seq, now_s
+        heard.bar = _bar_of(report)
         if self._top_mps < abs(report.speed_mps) <= _SPEED_MAX_MPS:  # it brakes for longer
             self.quiet_s += (abs(report.speed_mps) - self._top_mps) / self._brake_mps2
             self._top_mps = abs(report.speed_mps)
@@ -202,7 +215,7 @@ class ReportBook:
 
     def report_of(self, number):
         """Return the newest report that counts, or None."""
-        return self._of(number).report
+        return self._heard[number].report if number < len(self._heard) else None
 
     def any_report_of(self, number):
         """Return the newest report under a robot's name, even if it does not count, or None."""
@@ -244,14 +257,17 @@ class ReportBook:
         """Return what keeps the robot from starting on a command now (Bar), None if nothing."""
         if not self.is_heard(now_s, number, _FIT_WITHIN_S):
             return Bar.OFFLINE
-        report = self._of(number).report
-        if report.emergency_stop:
-            return Bar.STOPPED
-        if report.mode != Mode.AUTOMATIC:
-            return _OF_MODE.get(report.mode, Bar.NOT_READY)
-        if 'unavailable' in report.errors:  # a VDA 5050 vehicle that takes no orders
-            return Bar.NOT_READY
-        return Bar.NOT_READY if report.safety in _UNFIT or not report.held else None
+        return self._of(number).bar
+
+    def unfit(self, now_s: float) -> list:
+        """Return the names of the robots for which `why_unfit` has a reason."""
+        keeper = self._keeper
+        if keeper.names:
+            self._of(len(keeper.names) - 1)  # so that all have a record
+        return [name for name, heard, incarnation
+                in zip(keeper.names, self._heard, keeper.incarnations)
+                if heard.bar or heard.incarnation != incarnation
+                or now_s - heard.heard_s > _FIT_WITHIN_S]
 
     def all_stopped(self):
         """

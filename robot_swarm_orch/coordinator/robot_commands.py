@@ -156,6 +156,14 @@ class RobotCommands:
         """Return what keeps a robot from a command to do something new (Bar), or None."""
         return self.why_not(now_s, name) or (Bar.PAUSED if self._is_paused(name) else None)
 
+    def hindered(self, now_s: float) -> Dict[str, Code]:
+        """Return `why_not_begin` of the robots that have a reason; in a working fleet few do."""
+        robots, pauses = self._state.robots, self._state.pauses
+        self._not_before = {name: at_s for name, at_s in self._not_before.items() if now_s < at_s}
+        names = robots if pauses.is_fleet or pauses.areas else robots.keys() & {
+            *self.acks, *self._not_before, *pauses.robots, *self._reports.unfit(now_s)}
+        return {name: bar for name in names if (bar := self.why_not_begin(now_s, name))}
+
     def applied(self, now_s: float, effects: Effects) -> None:
         """Take in what an entry of the log has opened and closed."""
         robots, dispatcher = self._state.robots, self._dispatcher

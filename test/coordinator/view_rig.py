@@ -30,7 +30,8 @@ class View(Availability):
         state.keeper.lay_site(site.hash, site.node_count)
         super().__init__(_context(site, robot), state, SimpleNamespace(report_of=self.reports.get),
                          BatteryMonitor(state, site, robot, 0.0),
-                         lambda now_s, name: self.bars.get(name))
+                         SimpleNamespace(why_not_begin=lambda now_s, name: self.bars.get(name),
+                                         hindered=lambda now_s: dict(self.bars)))
         for number, node in enumerate(nodes):
             free = node if state.keeper.is_free(node) else next(
                 other for other in site.points

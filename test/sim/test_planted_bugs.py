@@ -13,7 +13,7 @@ from dataclasses import replace
 import pytest
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.leader import Leader
-from robot_swarm_orch.coordinator.reports import ReportBook
+from robot_swarm_orch.coordinator.reports import _bar_of, ReportBook
 from robot_swarm_orch.coordinator.state import (
     derived_orders, events, fleet_state, order_acts, order_dependencies, saga)
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
@@ -104,7 +104,7 @@ def report_of_an_earlier_incarnation_applied(monkeypatch):
         if number is not None and report.seq >> 32 and (
                 report.boot_id != self._keeper.boots[number]):
             heard = self._of(number)
-            heard.report, heard.seq = report, report.seq
+            heard.report, heard.seq, heard.bar = report, report.seq, _bar_of(report)
             return number
         return hear(self, now_s, report)
     # The leader refuses such reports, and the log would too: both must be blind.

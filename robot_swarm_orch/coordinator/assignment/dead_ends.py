@@ -64,9 +64,9 @@ class DeadEndLimits:
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
-        if self._view.is_crowded:
-            return () if order.wait_ms or order.state == State.WORKING else (_WHOLE_SITE,)
         site = (_WHOLE_SITE,) * self._view.is_dense
+        if site and self._view.is_crowded:
+            return () if order.wait_ms or order.state == State.WORKING else site
         if order.kind == OrderKind.MOVE and not self._has_loads:
             return site
         return (*site, *{self._at[name]: None for name in places_left(order) if name in self._at})

@@ -3,7 +3,7 @@
 """What a decision knows of each robot: its position, battery and speed, and whether it works."""
 
 from math import dist, inf, nan
-from typing import Callable, Dict, List, Optional, Set, Tuple
+from typing import Dict, Mapping, Optional, Protocol, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.context import Context
@@ -30,6 +30,16 @@ def _known_failures(state: FleetState) -> Set[str]:
             if part.code in NEEDS_RECOVERY}.union(lost if len(lost) < len(state.robots) else ())
 
 
+class Readiness(Protocol):
+    """What keeps robots from a new command; see `RobotCommands`."""
+
+    def why_not_begin(self, now_s: float, name: str) -> Optional[Code]:
+        """Return that for one robot."""
+
+    def hindered(self, now_s: float) -> Mapping[str, Code]:
+        """Return that for all robots that something keeps."""
+
+
 class RobotFacts:
     """
     The robots during one leadership.
@@ -39,14 +49,18 @@ class RobotFacts:
     """
 
     def __init__(self, parts: Context, state: FleetState, reports: ReportBook,
-                 batteries: BatteryMonitor, why_not_begin: Callable[[float, str], Optional[Code]]):
-        """Take why_not_begin(now_s, robot): what keeps a robot from a new command."""
+                 batteries: BatteryMonitor, readiness: Readiness):
+        """Start with the failures that the log shows."""
         self.parts, self.site, self.config, self.state = parts, parts.site, parts.config, state
         self.batteries, self.consumption = batteries, batteries.consumption
         self.now_s, self.now_ms = 0.0, 0
         self.out_of_service = dict.fromkeys(_known_failures(state), Bar.LOST)
         self._standstill_s = -inf  # when no robot at all followed commands last
-        self._reports, self._why_not_begin = reports, why_not_begin
+        self._reports, self._readiness = reports, readiness
+        self._hindered: Mapping[str, Code] = {}  # at the beginning of the decision
+        self._index = -1  # the log entry for which the following hold
+        self._running: Sequence[OrderRecord] = ()
+        self._is_dense = self._is_crowded = False
         self._halted_s: Dict[Tuple[str, int], float] = {}  # (robot, node) -> since when
         self._kinds: Dict[str, str] = {}
         self._lane_m = max(self.site.edge_length_m(start, end) for start in self.site.points
@@ -54,7 +68,8 @@ class RobotFacts:
 
     def _observe(self, now_s: float, now_ms: int) -> None:
         self.now_s, self.now_ms = now_s, now_ms
-        bars = {name: bar for name in self.state.robots if (bar := self._why_halted(name))}
+        self._hindered = self._readiness.hindered(now_s)
+        bars = self._halted()
         if len(bars) == len(self.state.robots):
             self._standstill_s = now_s
         # A fleet that stops as a whole, as in a network outage, gets time to resume as a whole.
@@ -71,23 +86,36 @@ class RobotFacts:
         """Return whether a robot is out of service and an obstacle."""
         return self.out_of_service.get(robot, Bar.ALARM) is not Bar.ALARM
 
-    def _why_halted(self, robot: str) -> Optional[Code]:
-        record = self.state.robots[robot]
-        order = self.state.live.get(record.order_id)
-        if record.lost or order is not None and order.state in saga.IN_DOUBT:
-            return Bar.LOST if record.lost else Bar.AT_DEVICE
-        bar = self.why_not_drive(robot)
-        return None if bar is Bar.JUST_ENDED else bar
+    def _halted(self) -> Dict[str, Code]:
+        """Return the robots that follow no commands, and why."""
+        bars = {name: bar for name, bar in self._hindered.items() if bar is not Bar.JUST_ENDED}
+        bars.update((order.robot, Bar.AT_DEVICE) for order in self.running()
+                    if order.state in saga.IN_DOUBT)
+        return {name: Bar.LOST if record.lost else bars[name]
+                for name, record in self.state.robots.items() if record.lost or name in bars}
+
+    def _follow_log(self) -> None:
+        """Derive once for each log entry what a round asks about the fleet for every order."""
+        state = self.state
+        if self._index != state.index:
+            count = sum(state.keeper.enrolled)
+            self._is_dense = is_dense(self.site, count)
+            self._is_crowded = is_crowded(self.site, count)
+            self._running = [state.live[record.order_id] for record in state.robots.values()
+                             if record.order_id]
+            self._index = state.index
 
     @property
     def is_crowded(self) -> bool:
         """Return whether the site is crowded with the enrolled robots."""
-        return is_crowded(self.site, sum(self.state.keeper.enrolled))
+        self._follow_log()
+        return self._is_crowded
 
     @property
     def is_dense(self) -> bool:
         """Return whether the site is dense with the enrolled robots; every crowded one is."""
-        return is_dense(self.site, sum(self.state.keeper.enrolled))
+        self._follow_log()
+        return self._is_dense
 
     def why_not_begin(self, robot: str) -> Optional[Code]:
         """Return what keeps a robot from a new command for work, charging or parking."""
@@ -95,27 +123,30 @@ class RobotFacts:
 
     def why_not_drive(self, robot: str) -> Optional[Code]:
         """Return what keeps a robot from any new command."""
-        return self._why_not_begin(self.now_s, robot)
+        return self._readiness.why_not_begin(self.now_s, robot)
 
     def gets_on(self, robot: str) -> bool:
-        """Return whether a robot follows commands, or is between two of them."""
-        return self.why_not_begin(robot) in (None, Bar.JUST_ENDED)
+        """Return whether a robot follows commands or is between two, as of this decision."""
+        return robot not in self.state.alarms.robots and (
+            robot not in self._hindered or self._hindered[robot] is Bar.JUST_ENDED)
 
     def is_working(self, robot: str) -> bool:
         """Return whether a robot is in service, at a known node."""
         keeper = self.state.keeper
-        return bool(robot not in self.out_of_service and self.node(robot) >= 0
-                    and not self.state.robots[robot].lost
-                    and keeper.enrolled[keeper.numbers[robot]])
+        if robot in self.out_of_service:
+            return False
+        report = self._reports.report_of(number := keeper.numbers[robot])
+        return bool(report and report.held and not self.state.robots[robot].lost
+                    and keeper.enrolled[number])
 
     def has_idled(self, robot: str) -> bool:
         """Return whether an idle robot has had no order for `park_after_s`."""
         return self.state.robots[robot].idle_ms <= self.now_ms - 1000.0 * self.config.park_after_s
 
-    def running(self) -> List[OrderRecord]:
+    def running(self) -> Sequence[OrderRecord]:
         """Return the orders that have a robot."""
-        live = self.state.live
-        return [live[record.order_id] for record in self.state.robots.values() if record.order_id]
+        self._follow_log()
+        return self._running
 
     def report(self, robot: str) -> Optional[Report]:
         """Return a robot's newest report."""

@@ -68,14 +68,19 @@ class NextUnits:
         """
         report, keeper = request.report, self._keeper
         owned, wanted = keeper.owned[request.number], report.wanted
-        told = (report.held, wanted, aim, keeper.last_seq[request.number], len(owned))
-        if told == request.told and not self._is_there(report):
-            request.ahead_m = self._to_drive_m(report.pose, request.end)
+        told = (report.held, wanted, aim, keeper.last_seq[request.number], len(owned),
+                keeper.awaited.get(request.number))
+        awaits = request.awaits
+        if told == request.told and not self._is_there(report) and not (
+                awaits and report.safety in _SEES_SOMETHING):
+            request.ahead_m = self._to_drive_m(report.pose,
+                                               awaits[0][0] if awaits else request.end)
+            for lane in awaits:
+                request.ahead_m += self._units.edges[lane][0]
             return ()
         request.told, request.aim = None, aim
         freed = tuple(owned.difference(report.held, wanted, request.beside))
-        if (self._find(request) and not (freed or request.awaits or request.lift_exit)
-                and owned.isdisjoint(wanted)):
+        if self._find(request) and not (freed or request.lift_exit) and owned.isdisjoint(wanted):
             request.told = told
         return freed
 

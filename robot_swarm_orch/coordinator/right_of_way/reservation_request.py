@@ -63,7 +63,7 @@ class ReservationRequest:
     lift_exit: Nodes = ()  # promised, and part of the base (`lift_exits.py`)
     unit: Any = None  # a Unit, or None
     next_unit: Nodes = ()  # the nodes of `unit`
-    told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None  # the inputs of these; None: stale
+    told: Optional[Tuple[object, ...]] = None  # the inputs of these; None: stale
 
     obstacle: Optional[Obstacle] = None  # why the last decision granted no more
     is_immobile: bool = False  # it cannot drive (`obstructions.py`)

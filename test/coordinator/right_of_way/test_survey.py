@@ -23,16 +23,16 @@ def test_what_is_remembered_of_a_robot_is_what_would_be_found_anew(monkeypatch):
         'edges': [[f'{c},{r}', f'{c + dc},{r + dr}'] for c in range(SIDE) for r in range(SIDE)
                   for dc, dr in ((1, 0), (0, 1)) if c + dc < SIDE and r + dr < SIDE]
     }), random.Random(1)
-    look, remembered = NextUnits.look, []
+    look, remembered = NextUnits.look, set()
 
     def found(wish):
-        return wish.end, wish.count, wish.unit, wish.next_unit, round(wish.ahead_m, 9)
+        return wish.end, wish.count, wish.unit, wish.next_unit, wish.awaits, round(wish.ahead_m, 9)
 
     def look_twice(survey, wish, aim):
         before = wish.told
         freed = look(survey, wish, aim)
         first = set(freed), found(wish)
-        remembered.append(before is not None and wish.told is before)
+        remembered.add((before is not None and wish.told is before, bool(wish.awaits)))
         wish.told = None
         assert (set(look(survey, wish, aim)), found(wish)) == first
         return freed
@@ -45,4 +45,4 @@ def test_what_is_remembered_of_a_robot_is_what_would_be_found_anew(monkeypatch):
         network=NetworkOptions(delay_s_min=0.1, loss_ratio=0.3), orders=False, scans=False),
         leader=errands.lead, placement=[(f'r{n}', node) for n, node in enumerate(starts)])
     cluster.run(40.0)
-    assert errands.reached and any(remembered) and not all(remembered)
+    assert errands.reached and len(remembered) == 4  # or found anew; as a next holder, or not
