@@ -20,9 +20,10 @@ def scenario(name, **changes):
     return {**yaml.safe_load((FOLDER / f'{name}.yaml').read_text()), **changes}
 
 
-def passed(document, robot='r1', full=False):
+def passed(document, robot=None, full=False):
     """Run a scenario that must pass; return a robot's (time, node, battery) of each second."""
     run, track = Run(load_scenario(document)), []
+    robot = robot or next(iter(document['robots']))
     fleet, index = run.fleet, run.fleet.world.index_of[robot]
     run.every(1.0, lambda: track.append(
         (fleet.now_s, fleet.nearest_place(robot), float(fleet.world.battery[index]))))
