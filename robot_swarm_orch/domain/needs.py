@@ -17,6 +17,9 @@ LISTED_MAX = 100
 OTHERS = 'others'
 """The key of the orders whose causes are too many to list one by one."""
 
+PUT_BACK = 'put_back'
+"""The first word of the key of an order whose robot fails to put its load back."""
+
 BY_OPERATOR = Bar.PAUSED, Bar.MANUAL, Bar.STOPPED, Bar.ALARM
 """The bars that one command puts on many robots."""
 

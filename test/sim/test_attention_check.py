@@ -5,8 +5,10 @@
 import pytest
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.reasons import NOBODY
+from robot_swarm_orch.operations.attention.listing import rows_of
 from robot_swarm_orch.sim.checkers.attention_checks import AttentionChecker, Body, UNLISTED
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.generator import PERIODS
 
 BURIED = {
@@ -28,6 +30,23 @@ def test_a_buried_load_whose_reason_needs_nobody_is_found(monkeypatch):
     monkeypatch.setattr(OrderReason.BURIED, 'who', NOBODY)
     (violation,) = run_scenario(load_scenario(BURIED)).violations
     assert UNLISTED in violation and violation.endswith('lacks dig')
+
+
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('free', [{}, {'rack': ['storage', 'd']}])
+def test_a_load_that_cannot_be_put_back_is_listed(free):
+    site = {**BURIED['site'], 'deep_lanes': {},
+            'places': {'dock': ['station', 'a'], 'L2': ['storage', 'l2'], **free}}
+    run = Run(load_scenario({
+        **BURIED, 'site': site, 'pallets': {'stock': {'L2': 'Q'}}, 'robots': {'r1': {'at': 'L2'}},
+        'world': {'pick_s': 1, 'drop_s': 1}, 'actors': {'clean_up_from_s': 12,
+                                                        'checks_attention': True},
+        'events': [{'at_s': 6, 'kill': 'r1', 'for_s': 1},
+                   {'at_s': 6.5, 'move_pallet': {'from': 'r1'}},
+                   {'at_s': 10, 'send': {'cancel': {'order_id': 'dig'}}}]}))
+    assert run.finish().violations == ()
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'dig' in row.orders]
+    assert 'times to drop' in row.text and not row.remedies
 
 
 @pytest.mark.parametrize(('body_at', 'is_found'), [

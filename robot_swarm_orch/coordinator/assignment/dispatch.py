@@ -13,6 +13,7 @@ from typing import Collection, Dict, List, Optional, Type
 
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.order_places import why_failed
 from robot_swarm_orch.coordinator.assignment.order_starts import Command
 from robot_swarm_orch.coordinator.assignment.pacing import Pacing
 from robot_swarm_orch.coordinator.assignment.phases.dig import Dig
@@ -134,6 +135,8 @@ class Dispatch:
         if failure and order.state not in saga.ENDED and not order.wait_ms:
             return replace(status, reason=OrderReason.SET_ASIDE(part=failure.part,
                                                                 cause=failure.cause))
+        if order.refuge and (why := why_failed(order)):
+            return replace(status, reason=why)
         if order.state != saga.State.WAITING or order.held_ms:
             return status
         return replace(status, reason=self._why_waits(order, status.reason, now))

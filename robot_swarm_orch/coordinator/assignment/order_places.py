@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.assignment.place_groups import open_choices, P
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.order_book import MISSES
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import LOAD_IN_THE_WAY, OrderReason, WILL_PASS
 from robot_swarm_orch.domain.reasons import as_reason
@@ -33,6 +34,18 @@ class Destination(NamedTuple):
 
     place: Optional[str] = None
     why_not: Optional[str] = None
+
+
+def why_failed(order: OrderRecord) -> Optional[str]:
+    """Return how a robot has failed at the place for its load, if it has too often."""
+    if order.misses < MISSES:
+        return None
+    cause = order.drop_failure
+    is_driving = order.state in (saga.State.TO_DROP, saga.State.TO_SET_DOWN)
+    code = (OrderReason.DROP_FAILED_FOR if cause else OrderReason.DRIVE_FAILED if is_driving
+            else OrderReason.DROP_FAILED)
+    return code(robot=order.robot, misses=order.misses, why=cause,
+                place=order.refuge or order.place('drop'))
 
 
 class OrderPlaces:

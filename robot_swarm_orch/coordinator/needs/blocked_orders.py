@@ -14,7 +14,7 @@ from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
 from robot_swarm_orch.coordinator.needs.grouping import Entry, Grouping
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.needs import BY_OPERATOR, cause_key, place_in
+from robot_swarm_orch.domain.needs import BY_OPERATOR, cause_key, place_in, PUT_BACK
 from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import as_reason, Code, PERSON, Reason
 from robot_swarm_orch.types import OrderKind
@@ -23,6 +23,7 @@ PATIENCE_MS = 10_000
 """An order counts as blocked when nothing has happened to it for this long."""
 
 _OCCUPIED = OrderReason.PLACE_HOLDS_LOAD, OrderReason.PLACE_OCCUPIED
+_FAILED = OrderReason.DROP_FAILED_FOR, OrderReason.DROP_FAILED, OrderReason.DRIVE_FAILED
 _BATTERY = Bar.CHARGING, Bar.LOW_BATTERY
 _CIRCLE = 'circular_wait'
 
@@ -94,6 +95,11 @@ class BlockedOrders:
                 self._entries[name] = Entry(name, bar.name, bar(who=robot, count=1), robot=robot)
         elif order.wait_ms or robot in self._stuck_robots or _needs_person(bar):
             self._entries[name] = _waiting_for(robot)._replace(order_id=name)
+        elif order.refuge and (failure := as_reason(
+                self._dispatch.status_of(order).reason).part(*_FAILED)):
+            # It tries one place after another, so it never rests for long.
+            self._entries[name] = Entry(name, f'{PUT_BACK} {name}', failure, robot=robot,
+                                        is_direct=False)
         elif order.held_ms or self._view.parts.containment.set_aside(order):
             self._look_at(order, self._dispatch.status_of(order).reason)
         elif detained := self._dispatch.round.claims.detained.get(robot):

@@ -4,7 +4,7 @@
 
 from typing import List, Sequence
 
-from robot_swarm_orch.domain.needs import OrderGroup, OTHERS
+from robot_swarm_orch.domain.needs import OrderGroup, OTHERS, PUT_BACK
 from robot_swarm_orch.domain.order_reasons import Bar, BY_ALARM, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.operations.attention import remedies
@@ -35,6 +35,9 @@ def of_blocked(picture: Picture, group: OrderGroup) -> Row:
 
 
 def _advice(group: OrderGroup, why: Reason) -> str:
+    if group.key.partition(' ')[0] == PUT_BACK:
+        return ('check the place and the robot. If its load is gone, switch the robot off and '
+                'recover it')
     if why.part(Bar.CHARGING, Bar.LOW_BATTERY):
         return 'check that a charger is free and reachable, and that a full battery is enough'
     if why.part(Bar.TOO_HEAVY, Bar.LACKS_TOOLS, Bar.OUT_OF_REACH, Bar.NOT_ALLOWED):

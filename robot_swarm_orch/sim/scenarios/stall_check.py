@@ -81,6 +81,9 @@ def _reason(order: OrderRecord, leader: Replica) -> Optional[str]:
     """Return why an order waits; None while a robot works on it."""
     if order.state == State.WAITING:
         return leader.waiting_reason(order.order_id) or order.reason
+    if order.refuge:  # it puts its load back, and the leader may say that this keeps failing
+        told = OrderReason.read(leader.waiting_reason(order.order_id) or '')
+        return told.part(OrderReason.DROP_FAILED, OrderReason.DROP_FAILED_FOR)
     return order.reason if order.held_ms else None
 
 

@@ -8,10 +8,11 @@ then takes an alternate or another place of its group, or is held (`order_places
 cannot be put back where it was goes to the cheapest free slot (`place_choice.py`).
 """
 
-from typing import List, Optional, Set
+from typing import List, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import why_none
 from robot_swarm_orch.coordinator.assignment.claims import Claims
+from robot_swarm_orch.coordinator.assignment.order_places import why_failed
 from robot_swarm_orch.coordinator.assignment.phases.phase import Phase, Proposals, Round
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.order_book import MISSES
@@ -132,7 +133,7 @@ class Places(Phase):
     def _drop_place(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
         """Keep, change or wait for the drop place of a load that is on its way."""
         view, place = self.view, order.place('drop')
-        why_not = place and (view.why_no_drop(order, place) or self._why_failed(order)
+        why_not = place and (view.why_no_drop(order, place) or why_failed(order)
                              or self.fleet.choice.why_needed(order.order_id, place)) or ''
         if place and not why_not:
             if deeper := view.deeper_place(order):
@@ -171,15 +172,6 @@ class Places(Phase):
                 if order.place_group('drop')
                 else events.OrderRedirected(order.order_id, place, '')]
 
-    def _why_failed(self, order: OrderRecord) -> Optional[str]:
-        """Return how a robot has failed at its drop place, if it has too often."""
-        if order.misses < MISSES:
-            return None
-        cause = order.drop_failure
-        code = (OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
-                if order.state == State.AT_DROP else OrderReason.DRIVE_FAILED)
-        return code(robot=order.robot, misses=order.misses, place=order.place('drop'), why=cause)
-
     def _put_back(self, order: OrderRecord, claims: Claims) -> Proposals:
         """Choose another slot for a load that cannot be set down where it was to be."""
         view, place = self.view, order.refuge
@@ -187,7 +179,8 @@ class Places(Phase):
             return []
         for other in self.fleet.choice.to_set_down(order, claims.places):
             if other != place and not view.why_no_drop(order, other):
-                return self._redirect(order, [other], claims.places, OrderReason.NEAREST_FREE())
+                return self._redirect(order, [other], claims.places,
+                                      why_failed(order) or OrderReason.NEAREST_FREE())
         if not place and view.may_interrupt:
             claims.detained.setdefault(order.robot, OrderReason.NO_PLACE(
                 why=OrderReason.STORAGE_FULL(load=order.load)))
