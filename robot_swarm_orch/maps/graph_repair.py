@@ -21,14 +21,14 @@ from scipy.spatial import cKDTree
 
 _SAME_M = 0.01  # nodes this near to each other are one place
 _THROUGH_M = 0.05  # a street this near to a node leads through it
-_LONG_M = 300.0  # no hall has such streets
+LONG_M = 300.0  # no hall has such streets
 
 
 def mended(drawing: Drawing) -> Drawing:
     """Return a drawing, in metres, without what can be mended; the remarks tell what was."""
     drawing = _cut_at_nodes(_with_plain_curves(_without_loops(_joined(drawing))))
     lengths = [dist(drawing.nodes[a], drawing.nodes[b]) for a, b in drawing.streets]
-    if lengths and median(lengths) > _LONG_M:
+    if lengths and median(lengths) > LONG_M:
         drawing.remarks.append(f'half of the lanes are longer than {median(lengths):.0f} m: if '
                                'the unit is millimeters, pass --transform 0,0,0,0.001')
     return drawing

@@ -122,11 +122,17 @@ def test_the_command_warns_when_the_site_loses_its_traffic_schedule(tmp_path, ca
 
 @pytest.mark.parametrize('length_m, flags, nodes', [
     (15, [], 5), (15, ['--lane-length', '0'], 2), (15, ['--no-repair'], 2), (6, [], 2),
-    (60_000, [], 2)])  # the last would lose its traffic schedule
+    (6000, [], 2)])  # the last is in millimeters
 def test_long_lanes_of_a_route_graph_are_split_by_default(tmp_path, length_m, flags, nodes):
     path = graph(tmp_path, [point(0, 0, 0), point(1, length_m, 0), line(2, 0, 1), line(3, 1, 0)])
     assert main(['map', 'import', str(path), *flags, '--out', str(tmp_path / 'site.yaml')]) == 0
     assert len(load_site(tmp_path / 'site.yaml').node_names) == nodes
+
+
+def test_by_default_no_site_loses_its_traffic_schedule(tmp_path, monkeypatch):
+    monkeypatch.setattr(long_lanes, 'LANES_MAX', 7)
+    path = graph(tmp_path, [point(0, 0, 0), point(1, 15, 0), line(2, 0, 1), line(3, 1, 0)])
+    assert len(read_any(path, ImportOptions()).mapping['nodes']) == 2
 
 
 def test_a_layout_for_vda5050_vehicles_keeps_its_nodes_by_default(tmp_path):

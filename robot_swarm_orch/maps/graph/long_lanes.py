@@ -10,6 +10,7 @@ lanes, so a robot that waits on one blocks only its own.
 
 from itertools import pairwise
 from math import dist
+from statistics import median
 from typing import Dict, List, Set, Tuple
 
 import numpy as np
@@ -18,6 +19,7 @@ from robot_swarm_orch.maps.drawing import Drawing
 from robot_swarm_orch.maps.graph.conflicts import SLACK_M
 from robot_swarm_orch.maps.graph.editor import GraphEditor
 from robot_swarm_orch.maps.graph.rules import Lane, NodeRules, Point
+from robot_swarm_orch.maps.graph_repair import LONG_M
 from robot_swarm_orch.routing.schedule.timed_moves import LANES_MAX
 from robot_swarm_orch.site.lock_sets import touched
 
@@ -29,6 +31,9 @@ _ADDED_MAX = 20_000
 
 def is_worth_splitting(editor: GraphEditor) -> bool:
     """Return whether there are long lanes, and few enough for a traffic schedule afterwards."""
+    lengths_m = [dist(editor.points[a], editor.points[b]) for a, b in editor.pairs()]
+    if not lengths_m or median(lengths_m) > LONG_M:  # probably in millimeters
+        return False
     added = _added(_parts(editor, max(LANE_LENGTH_M, _gap_m(editor))))
     return 0 < 2 * added <= LANES_MAX - len(editor.drawing.streets)
 
