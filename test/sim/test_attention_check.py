@@ -10,6 +10,7 @@ from robot_swarm_orch.sim.checkers.attention_checks import AttentionChecker, Bod
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.generator import PERIODS
+from robot_swarm_orch.sim.verification.random_operator.trial import record
 
 BURIED = {
     'site': {'name': 'lane', 'nodes': {'a': [0, 0], 'd': [0, 3], 'l1': [4, 0], 'l2': [7, 0]},
@@ -47,6 +48,11 @@ def test_a_load_that_cannot_be_put_back_is_listed(free):
     assert run.finish().violations == ()
     (row,) = [row for row in rows_of(run.fleet.picture()) if 'dig' in row.orders]
     assert 'times to drop' in row.text and not row.remedies
+
+
+@pytest.mark.tier('commit')
+def test_orders_are_listed_whose_last_robot_waits_for_an_order_that_no_robot_can_take():
+    assert record(31443, storage=True, checks_stalls=True).result.violations == ()
 
 
 @pytest.mark.parametrize(('body_at', 'is_found'), [

@@ -57,26 +57,42 @@ class BlockedOrders:
                 ready.append(order.order_id)
             yield 1
         # Only now is it known which running orders wait for blocked ones.
-        for name in state.keeper.enrolled_names() if ready else ():
-            if not self._is_out(name):
-                self._able.append(name)
-            yield 1
         self._is_charging = self._chargers_make_progress()
-        for order in filter(None, map(state.live.get, ready)):
-            if order.order_id in backlog and self._has_waited(order):
-                lane: Optional[Lane] = backlog.lane(order.order_id)
-                if lane and not (self._able or lane.is_selective):
-                    lane = None  # the answer is the same for all of these
-                if lane not in self._lanes:
-                    yield from self._look_at_lane(lane, backlog.lane(order.order_id))
-                if entry := self._lanes[lane]:
-                    self._entries[order.order_id] = entry._replace(order_id=order.order_id)
-            yield 1
+        yield from self._look_at_ready(ready)
         self._is_complete = True
         for order_id in {**self._entries, **self._awaited}:
             if (entry := self._entry_of(order_id)) and order_id in state.live:
                 self.grouping.add(entry)
             yield 1
+
+    def _look_at_ready(self, ready: List[str]) -> Iterator[int]:
+        """Find the orders that no robot will take; each may block the order of another robot."""
+        state, backlog = self._state, self._dispatch.fleet.queue.backlog
+        candidates, is_first = state.keeper.enrolled_names() if ready else [], True
+        while True:
+            self._able, self._lanes = [], {}
+            for name in candidates:
+                if not self._is_out(name):
+                    self._able.append(name)
+                yield 1
+            if not is_first and self._able == candidates:
+                return
+            candidates, is_first, left = self._able, False, []
+            for order in filter(None, map(state.live.get, ready)):
+                if order.order_id in backlog and self._has_waited(order):
+                    lane: Optional[Lane] = backlog.lane(order.order_id)
+                    if lane and not (self._able or lane.is_selective):
+                        lane = None  # the answer is the same for all of these
+                    if lane not in self._lanes:
+                        yield from self._look_at_lane(lane, backlog.lane(order.order_id))
+                    if entry := self._lanes[lane]:
+                        self._entries[order.order_id] = entry._replace(order_id=order.order_id)
+                    else:
+                        left.append(order.order_id)
+                yield 1
+            if not left or not any(self._lanes.values()):
+                return
+            ready = left
 
     def _has_waited(self, order: OrderRecord) -> bool:
         return self._view.now_ms - (order.held_ms or order.changed_ms) >= PATIENCE_MS
