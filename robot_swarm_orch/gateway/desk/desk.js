@@ -9,7 +9,7 @@ import { Building } from './building.js';
 import { Camera } from './camera.js';
 import { cardOf } from './card.js';
 import { Closures } from './closures.js';
-import { byId, lasting, note, refill } from './dom.js';
+import { byId, goesToField, lasting, note, refill } from './dom.js';
 import { Fleet } from './fleet.js';
 import { symbolScale } from './ground.js';
 import { showHead } from './head.js';
@@ -280,8 +280,7 @@ export class Desk {
       tool.addEventListener('click', () => tools[/** @type {HTMLElement} */ (tool).dataset.tool ?? '']());
     }
     document.addEventListener('keydown', (event) => {
-      const isTyping = event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement;
-      if (event.key === '/' && !isTyping) {
+      if (event.key === '/' && !goesToField(event)) {
         event.preventDefault();
         byId('sought', HTMLInputElement).focus();
       } else if (event.key === 'Escape' && !byId('dialog', HTMLDialogElement).open) {

@@ -67,6 +67,10 @@ export function ask(title, content, yes, { isDanger = false } = {}) {
   });
 }
 
+/** Whether a key goes to a field. One of a closed dialog keeps the focus until the next frame. @param {Event} event */
+export const goesToField = ({ target }) => target instanceof Element && target.matches('input, select, textarea')
+  && !target.closest('dialog:not([open])');
+
 /** The `data-key` of the row that holds a node. @param {Node} node */
 const keyOf = (node) => (node instanceof Element ? node.closest('[data-key]')?.getAttribute('data-key') : undefined);
 

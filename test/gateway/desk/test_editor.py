@@ -181,6 +181,17 @@ def test_a_hall_is_drawn_without_a_pointer(page, tmp_path):
         assert load_site(hand.path).real_count == 30
 
 
+def test_a_key_right_after_a_dialog_is_not_lost(page, tmp_path):
+    with Hand(page, tmp_path / 'hall.yaml'):
+        expect(page.get_by_role('textbox', name='Name')).to_be_focused()
+        assert page.evaluate("""() => {
+          document.querySelector('#dialog').close('');
+          document.activeElement.dispatchEvent(
+            new KeyboardEvent('keydown', { key: 'o', bubbles: true }));
+          return editor.tool;
+        }""") == 'loop'
+
+
 def test_everybody_can_use_the_editor(page, small):
     """As test_for_everybody.py has it for the desk."""
     if not AXE.is_file():

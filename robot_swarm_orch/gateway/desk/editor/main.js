@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { Acts } from '../acts.js';
-import { ask, byId, field, pair } from '../dom.js';
+import { ask, byId, field, goesToField, pair } from '../dom.js';
 import { insist } from '../entrance.js';
 import { Link, showRefusal } from '../link.js';
 import { applyRole } from '../roles.js';
@@ -100,11 +100,10 @@ file.addEventListener('map', () => backdrop.chooseMaps(undefined, (maps) => {
 file.addEventListener('save', () => panel.tick({ hasSaved: true }));
 
 document.addEventListener('keydown', (event) => {
-  const isTyping = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
   const isCommand = event.ctrlKey || event.metaKey;
   const key = event.key.toLowerCase();
   const isForAll = isCommand && key === 's';  // a field has no use for it, and a browser a wrong one
-  if ((isTyping && !isForAll) || byId('dialog', HTMLDialogElement).open || event.altKey) return;
+  if ((goesToField(event) && !isForAll) || byId('dialog', HTMLDialogElement).open || event.altKey) return;
   /** @type {Record<string, () => unknown>} */
   const commands = {
     z: () => editor.step(event.shiftKey ? 'redo' : 'undo'), y: () => editor.step('redo'), s: () => file.save(),
