@@ -4,7 +4,7 @@
 
 import pytest
 from ring_hall import move, start
-from robot_swarm_orch.coordinator.event_log import chronicle
+from robot_swarm_orch.coordinator.event_log import wording
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.standstills.records import StandstillQuery
 from robot_swarm_orch.errors import ConfigError
@@ -86,7 +86,7 @@ def test_check_log_finds_state_that_a_snapshot_loses(monkeypatch):
 
 
 def test_check_log_finds_an_event_that_cannot_be_put_into_words(monkeypatch):
-    monkeypatch.setattr(chronicle, 'line_of', lambda *_: {}['wording'])
+    monkeypatch.setattr(wording, '_sentence', lambda *_: {}['wording'])
     assert "crashed with KeyError: 'wording'" in play(1, check_log=True)[1].violations[0]
 
 

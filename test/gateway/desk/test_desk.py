@@ -89,7 +89,7 @@ def test_all_robots_stop_without_a_leader_and_go_on_when_released(page, served):
     page.get_by_role('button', name='Stop all').click()
     robots = served.fleet.cluster.robots.values()
     served.until(lambda: all(robot.agent.latch.by for robot in robots))
-    page.get_by_role('button', name='Release the stop').click()
+    page.locator('#banners').get_by_role('button', name='Release the stop').click()
     page.get_by_role('dialog').get_by_role('button', name='Release the stop').click()
     served.until(lambda: not any(robot.agent.latch.by for robot in robots))
 
