@@ -203,6 +203,15 @@ def test_a_cancelled_cause_ends_its_digging_with_every_load_in_a_place(state, en
     assert ('A1' in run.stock) == bool(stock)
 
 
+def test_a_dig_is_not_canceled_for_an_order_that_needs_it_too():
+    """P can leave rack_1 only once R has left F1, which needs P gone."""
+    run = DigRun([fetch('R', 'rack_1'), move('back', 'rack_1', 'F1'),
+                  fetch('P', 'B3', at_s=3), move('swap', 'B3', 'rack_1', at_s=3)],
+                 {'F1': 'R', 'F2': 'Q', 'B3': 'S', 'rack_1': 'P'})
+    run.run.advance(15)
+    assert run.digs.keys() == {'back.dig1', 'swap.dig1'}
+
+
 @pytest.mark.parametrize('state', [State.TO_PICK, State.TO_DROP])
 def test_a_cancelled_dig_is_not_submitted_again(state):
     run = DigRun([fetch('Q')], {'A2': 'P', 'A3': 'Q'}, 1, coordinator={'drop_wait_s': 5})

@@ -132,11 +132,10 @@ class Digging:
                      if self._is_in_drop(order, place) and not self._graph.removers(place)), None)
 
     def remover(self, order: OrderRecord, place: str,
-                besides: Optional[str] = None) -> Optional[OrderRecord]:
-        """Return an order that is due, and can remove a load which is in another's way."""
-        return self._graph.first_able([
-            one for one in self._graph.removers(place)
-            if one.order_id != besides and (one.robot or self._graph.is_due(one))], order)
+                without: Optional[str] = None) -> Optional[OrderRecord]:
+        """Return a due order that can remove a load in another's way, even `without` a third."""
+        due = [one for one in self._graph.removers(place) if one.robot or self._graph.is_due(one)]
+        return self._graph.first_able(due, order, without)
 
     def plan(self, order: OrderRecord, place: str, excluded: Collection[str] = ()) -> Plan:
         """Return how to clear a slot for an order, without using some places."""

@@ -210,10 +210,15 @@ class OrderGraph:
         awaited = self.loads.awaited(order)
         return [Need(awaited)] if awaited or not self.loads.can_pick(order) else []
 
-    def first_able(self, orders: Sequence[OrderRecord],
-                   waiter: OrderRecord) -> Optional[OrderRecord]:
-        """Return one of some orders that can run while `waiter` waits, and does not time out."""
-        return _first_able(orders, waiter, self._to_run)
+    def first_able(self, orders: Sequence[OrderRecord], waiter: OrderRecord,
+                   without: Optional[str] = None) -> Optional[OrderRecord]:
+        """
+        Return one of some orders that can run while `waiter` waits, and does not time out.
+
+        without: an order that is assumed not to run.
+        """
+        return _first_able(orders, waiter, lambda order: (
+            _NEVER if order.order_id == without else self._to_run(order)))
 
     def _to_run(self, order: OrderRecord) -> List[Need]:
         if order.is_paused or order.held_ms and not any(
