@@ -59,6 +59,19 @@ def test_only_the_forks_of_an_empty_robot_may_enter_a_known_pallet(
     assert checker.violations == ['0.00 s: r1 runs into P at Y'] * touches
 
 
+def test_a_robot_may_set_a_pallet_down_where_it_stands():
+    world = store()
+    pallet = world.pallets.labeled('L')
+    world.pallets.move(pallet, Spot('r1', True), Mover.ROBOT)
+    checker = PalletContactChecker(world, world.pallets, lambda _: True, lambda _: ())
+    for x_m in np.linspace(0, 2, 30):
+        world.put(0, Pose(x_m, 0.0, 0.0))
+        checker.feed()
+    world.pallets.move(pallet, Spot('X'), Mover.ROBOT)
+    checker.feed()
+    assert checker.violations == []
+
+
 @pytest.mark.parametrize('yaw_rad, touches', [(0.0, True), (0.5 * np.pi, False)])
 def test_a_polygon_touches_a_pallet_with_its_outline(yaw_rad, touches):
     site = load_site({**DRAWN, 'robots': {'truck': {

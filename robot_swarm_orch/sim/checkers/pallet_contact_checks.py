@@ -47,11 +47,17 @@ class PalletContactChecker(Checker):
         self._goals.add((robot, node))
 
     def _moved(self, move: Move) -> None:
-        if move.target is not None and move.mover is not Mover.ROBOT:
-            if move.target.is_robot:
-                self._loaded_s[move.target.name] = self._world.time_s
-            else:
-                self._excuse(move.target.name)
+        source, target = move.source, move.target
+        if target is None:
+            return
+        if move.mover is Mover.ROBOT:
+            # A robot that is sent to where it stands never reports that goal.
+            if source is not None and source.is_robot and target.name in self._world.site.places:
+                self.sent(source.name, self._world.site.places[target.name].node)
+        elif target.is_robot:
+            self._loaded_s[target.name] = self._world.time_s
+        else:
+            self._excuse(target.name)
 
     def _excuse(self, place: str) -> None:
         self._excused.update((robot, place) for robot in self._world.robots)
