@@ -84,6 +84,18 @@ def test_a_low_robot_has_more_each_time_that_it_makes_way():
     assert len(left_with) > 2 and left_with == sorted(left_with)
 
 
+def test_a_loaded_robot_does_not_set_out_for_its_drop_before_it_has_enough():
+    """The pause drains r1, so that it reaches the charger too low to make way."""
+    document = scenario('charger_in_one_robot_area', duration_s=750)
+    document.update(
+        robot={'battery_drive_h': 0.1}, world={'charge_hours': 0.02},
+        robots={'r1': {'at': 'receiving', 'battery': 0.5}, 'r2': {'at': 'park_2'}},
+        orders=[{'kind': 'move', 'pick': 'receiving', 'drop': 'packing', 'robot': 'r1'}],
+        events=[{'at_s': 15, 'for_s': 520, 'pause': 'r1'}], expect=[{'state': 'done'}])
+    (stay,) = stays(passed(document))
+    assert stay[-1][2] > 0.55
+
+
 def test_a_parked_robot_returns_once_its_way_is_clear():
     document = scenario('charger_on_one_way_loop', duration_s=75, expect=[])
     document['site']['places'].update(charger=['charger', 'q'], park_2=['parking', 'b'])

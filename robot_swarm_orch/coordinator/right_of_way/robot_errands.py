@@ -123,11 +123,13 @@ class RobotErrands:
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
                 shut: FrozenSet[Lane]) -> Errand:
         order_stops, pace, is_charge_short = self._itinerary(request.number)
+        intent = self._situation.intents.get(request.number)
+        if intent is not None and request.goal < 0:
+            order_stops = ()  # a loaded robot that charges or waits does not set out by itself
         arrives_s, yaw_rad, is_there = self._arrival(now_s, request, base, pace)
         arrives_s += self._situation.obstacle_wait_s(request.number) or 0.0
         stay_s, stops = self._stops(now_s, request, base, order_stops)
         is_detained, has_order = base.is_detained(now_s, request), bool(stops and order_stops)
-        intent = self._situation.intents.get(request.number)
         if intent is not None and intent.node == base.node and request.goal < 0:
             stay_s = intent.stay_s(request.report.battery)
         idle = _SHORT_OF_CHARGE if is_charge_short else _WITHOUT_ORDER
