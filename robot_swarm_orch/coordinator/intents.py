@@ -20,6 +20,9 @@ from typing import Dict
 
 from robot_swarm_orch.types import Report
 
+_SMALL_LOSS = 0.005
+"""Nobody waits for a robot to regain less. Such losses add up until it has regained them."""
+
 
 class Stage(Enum):
     """Where a robot is in relation to its place."""
@@ -50,6 +53,17 @@ class Intent:
     stage: Stage = Stage.SETTLED
     left_with: float = 0.0
     lost: float = 0.0
+
+    @property
+    def must_regain(self) -> bool:
+        """Return whether making way has cost the robot so much that others have to wait."""
+        return self.lost > _SMALL_LOSS
+
+    def note_departure(self, battery: float) -> None:
+        """Begin an absence; a small loss from earlier ones is carried over."""
+        if self.must_regain or not battery < self.left_with:
+            self.left_with = battery
+        self.lost = self.left_with - battery
 
     def stay_s(self, battery: float) -> float:
         """Return how long the robot has to charge before it can make way."""

@@ -50,6 +50,17 @@ def test_a_robot_that_is_back_stays_until_it_has_gained_twice_its_loss(battery, 
     assert is_pinned(view) == stays
 
 
+@pytest.mark.parametrize('absences, stays', [(1, False), (2, False), (3, True)])
+def test_nobody_waits_for_small_losses_until_they_add_up(absences, stays):
+    view = View(SITE, [THERE], [0.2 - 0.002 * absences])
+    updated(view)
+    intent = view.intent('r0')
+    for absence in range(absences):
+        intent.note_departure(0.2 - 0.002 * absence)
+        intent.lost += 0.002
+    assert is_pinned(view) == stays
+
+
 @pytest.mark.parametrize('other, stays', [(0.04, True), (0.005, False)])
 def test_it_makes_way_if_an_emptier_robot_cannot_afford_the_wait(other, stays):
     view = View(SITE, [THERE, AWAY], [0.05, other])

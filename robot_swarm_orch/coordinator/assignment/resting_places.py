@@ -3,9 +3,9 @@
 """
 Gives each robot that has a charger or a parking place its intent (`coordinator/intents.py`).
 
-A charging robot makes way for others unless it is very low. Once back, it stays
-until it has gained twice what the absence cost. So a low robot gains charge however busy the site
-is, and holds up others only for as long as that takes.
+A charging robot makes way for others unless it is very low. Once its absences have cost it a
+noticeable charge, it stays until it has gained twice that. So a low robot gains charge however
+busy the site is, and holds up others only for as long as that takes.
 """
 
 from typing import Collection, Mapping, Optional
@@ -94,5 +94,5 @@ def _stays_below(forecast: Forecast, name: str, intent: Intent) -> float:
     config = forecast.view.config
     # Orders need not wait for a robot that is no longer low; other idle robots do.
     enough = config.charge_below if forecast.view.state.engaged else config.charge_enough
-    regained = min(intent.left_with, enough) + intent.lost
+    regained = min(intent.left_with, enough) + intent.lost if intent.must_regain else 0.0
     return float(min(max(_least(forecast, name), regained), config.charge_enough))

@@ -81,7 +81,7 @@ class Returns:
                 intent.stage = Stage.SETTLED
                 continue
             if absence is None or absence.intent is not intent:
-                intent.left_with, intent.lost = request.report.battery, 0.0
+                intent.note_departure(request.report.battery)
                 absence = _Absence(intent, now_s, {
                     other: set() for other in self._requests if self._is_busy(now_s, other)})
             self._absences[robot] = absence

@@ -123,13 +123,15 @@ class _Queue:
         """
         Return how much more than this robot another one must have to give it its charger.
 
-        A turn is short enough for all to get theirs in time, but gains more than a swap loses.
+        A turn is short enough for all to get theirs in time, but gains more than a swap loses,
+        and takes at least as long as one.
         """
         forecast = self._forecast
         swap_s = forecast.swap_s(robot)
         loss = self._resting * swap_s + forecast.to_charger(robot)
         affordable = (self._turn_s - swap_s) * forecast.charge_rate(robot)
-        return max(_LEAST_LEAD, 1.2 * loss, min(affordable, max(_USUAL_LEAD, 2.0 * loss)))
+        least = max(_LEAST_LEAD, 1.2 * loss, forecast.useful_gain(robot))
+        return max(least, min(affordable, max(_USUAL_LEAD, 2.0 * loss)))
 
 
 class _Round:

@@ -225,6 +225,10 @@ class Forecast:
         """Return the charge that a robot gains per second on a charger."""
         return self.health.rate or _CHARGE_SPEED * self.view.consumption(robot).drive
 
+    def useful_gain(self, robot: str) -> float:
+        """Return the gain of a turn that is as long as the change of robots before it."""
+        return SWAP_S * self.charge_rate(robot)
+
     def turn_s(self, robot: str) -> float:
         """Return how long a robot occupies a charger until it has enough [s]."""
         missing = self._config.charge_enough - self.view.battery(robot)
