@@ -28,6 +28,7 @@ _WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
+_CHEAP_LEG = 0.05    # of the charge that a robot has
 
 
 class EnergyManager:
@@ -150,11 +151,18 @@ class EnergyManager:
             self._moved_s[name] = self._view.now_s
         if report.battery >= _NEARLY_FULL and not self._view.consumption(name).is_measured:
             needs /= UNMEASURED
-        keeps = self._reserve + forecast.queueing(name) * (report.battery < _NEARLY_FULL)
+        keeps = self._reserve
+        if report.battery < _NEARLY_FULL and not self._delivers_first(order, needs):
+            keeps += forecast.queueing(name)
         if self._view.is_dense:  # every trip has waits, and a recall wastes all robots' moves
             return report.battery < needs + keeps * 0.3
         is_waiting = self._view.now_s - self._moved_s[name] >= _STANDS_S
         return report.battery < needs + keeps * (0.9 if is_waiting else 0.4)
+
+    def _delivers_first(self, order: OrderRecord, leg: float) -> bool:
+        """Return whether a loaded robot's leg costs too little to matter in a charger's queue."""
+        return bool(order.state in saga.CARRYING
+                    and leg < _CHEAP_LEG * self._view.battery(order.robot))
 
     def _recall(self, order: OrderRecord) -> List[object]:
         forecast, name = self._forecast, order.robot
@@ -191,8 +199,10 @@ class EnergyManager:
             self.loaded[name] = needs
 
     def _needs(self, order: OrderRecord) -> float:
-        return (self._forecast.for_leg(order) + self._reserve
-                + self._forecast.queueing(order.robot) + _HYSTERESIS)
+        leg = self._forecast.for_leg(order)
+        if self._delivers_first(order, leg):
+            return float(leg + self._reserve)
+        return float(leg + self._reserve + self._forecast.queueing(order.robot) + _HYSTERESIS)
 
     def waits(self) -> List[Tuple[str, str]]:
         """Return (robot, its charger or '') for the robots that charge or wait for a charger."""
