@@ -203,6 +203,14 @@ def test_a_cancelled_cause_ends_its_digging_with_every_load_in_a_place(state, en
     assert ('A1' in run.stock) == bool(stock)
 
 
+def test_nobody_waits_for_an_order_that_no_robot_can_do():
+    never = {'tools': ['crane']}
+    run = DigRun([fetch('P', **never), fetch('Q'), fetch('R', 'B3', **never), fetch('S', 'B2')],
+                 {'A1': 'P', 'A2': 'Q', 'rack_1': 'R', 'F1': 'S'})
+    assert run.until('ship_S', State.DONE).stock['B2'] == 'S'
+    assert 'order ship_P' not in run.state.order('ship_Q').reason
+
+
 def test_a_dig_is_not_canceled_for_an_order_that_needs_it_too():
     """P can leave rack_1 only once R has left F1, which needs P gone."""
     run = DigRun([fetch('R', 'rack_1'), move('back', 'rack_1', 'F1'),

@@ -24,6 +24,7 @@ from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.util.weak_methods import weakly
 
 Proposals = List[object]
 """Log events; the state checks each one when it is applied."""
@@ -46,6 +47,7 @@ class Fleet:
         self.appointments = Appointments(view, self.starts)
         self.rules = Eligibility(self.forecast, self.charging, self.bids, self.starts,
                                  self.groups, self.appointments)
+        view.graph.why_nobody = weakly(self.rules.why_nobody)
         self.digging = Digging(view, self.rules, self.choice)
         self.places = OrderPlaces(view, self.rules, self.groups, self.digging, self.charging)
         self.queue = OrderQueue(view, self.starts, self.groups)
