@@ -51,6 +51,19 @@ def test_a_load_that_cannot_be_put_back_is_listed(free):
 
 
 @pytest.mark.tier('commit')
+def test_an_order_is_listed_whose_robot_queues_behind_one_that_waits_for_a_confirmation():
+    site = {**BURIED['site'], 'deep_lanes': {}}
+    run = Run(load_scenario({
+        'site': site, 'robots': {'r1': {'at': 'L1'}, 'r2': {'at': 'dock'}}, 'step_s': 0.1,
+        'orders': [
+            {'order_id': 'first', 'kind': 'go', 'drop': 'L1', 'robot': 'r1', 'confirm': {}},
+            {'order_id': 'behind', 'kind': 'go', 'drop': 'L2', 'robot': 'r2', 'at_s': 2}]}))
+    run.advance(40)
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'behind' in row.orders]
+    assert 'confirm' in [remedy.name for remedy in row.remedies]
+
+
+@pytest.mark.tier('commit')
 def test_orders_are_listed_whose_last_robot_waits_for_an_order_that_no_robot_can_take():
     assert record(31443, storage=True, checks_stalls=True).result.violations == ()
 

@@ -6,7 +6,7 @@ Finds the open orders that wait for a person, by the reasons that `swarm why` gi
 An order that waits for another order, or for a robot that has one, shares the cause of that order.
 """
 
-from typing import Collection, Dict, Iterator, List, Optional
+from typing import Collection, Dict, Iterator, List, Mapping, Optional
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
@@ -31,8 +31,14 @@ _CIRCLE = 'circular_wait'
 class BlockedOrders:
     """One pass over the open orders. The state may change between its steps."""
 
-    def __init__(self, view: Availability, dispatch: Dispatch, stuck_robots: Collection[str]):
-        """Prepare the pass. stuck_robots: those with an incident or in a stall."""
+    def __init__(self, view: Availability, dispatch: Dispatch, stuck_robots: Collection[str],
+                 to_confirm: Mapping[str, str]):
+        """
+        Prepare the pass.
+
+        stuck_robots: those with an incident or in a stall. to_confirm: see `StallMonitor`.
+        """
+        self._to_confirm = to_confirm
         self._view, self._state, self._dispatch = view, view.state, dispatch
         self._rules, self._stuck_robots = dispatch.fleet.rules, stuck_robots
         self._entries: Dict[str, Optional[Entry]] = {}
@@ -120,6 +126,8 @@ class BlockedOrders:
             self._look_at(order, self._dispatch.status_of(order).reason)
         elif detained := self._dispatch.round.claims.detained.get(robot):
             self._look_at(order, detained)
+        elif robot in self._to_confirm:
+            self._awaited[name] = Entry(name, self._to_confirm[robot], '')
 
     def _look_at(self, order: OrderRecord, text: str) -> None:
         """Note what the reason of an order says: that it needs a person, or awaits an order."""

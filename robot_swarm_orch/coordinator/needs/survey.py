@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 from itertools import islice
-from typing import Generator, List, Mapping, NamedTuple, Optional, Protocol, Set, Tuple
+from typing import Generator, List, Mapping, NamedTuple, Optional, Protocol, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
@@ -73,9 +73,8 @@ class NeedsSurvey:
         leader, work = self._leader, 0
         running, self._pass = self._pass, None  # a pass that raises is not continued
         if running is None or running[0] is not leader.dispatch:
-            stalled = {robot for stall in leader.stall_monitor.stalls for robot in stall.robots}
             running = leader.dispatch, _one_pass(leader.availability, leader.dispatch,
-                                                 leader.reports, stalled)
+                                                 leader.reports, leader.stall_monitor)
         try:
             while work < WORK_PER_CALL:
                 work += next(running[1])
@@ -85,7 +84,7 @@ class NeedsSurvey:
 
 
 def _one_pass(view: Availability, dispatch: Dispatch, reports: ReportBook,
-              stalled: Set[str]) -> Generator[int, None, _Found]:
+              monitor: StallMonitor) -> Generator[int, None, _Found]:
     """Look at everything once, and yield the work of each step."""
     state, has_unfit_robots = view.state, False
     incidents: List[Incident] = []
@@ -99,7 +98,9 @@ def _one_pass(view: Availability, dispatch: Dispatch, reports: ReportBook,
         else:
             set_aside.append(robot)
         yield _INCIDENT_WORK if incident else 1
-    orders = BlockedOrders(view, dispatch, stalled.union(one.robot for one in incidents))
+    stalled = {robot for stall in monitor.stalls for robot in stall.robots}
+    orders = BlockedOrders(view, dispatch, stalled.union(one.robot for one in incidents),
+                           monitor.to_confirm)
     incidents.sort(key=lambda one: one.kind == OFFLINE)  # the fleet status lists those anyway
     incidents[LISTED_MAX:] = [
         *(work_incident(key, robot, state)

@@ -36,12 +36,14 @@ class Blocker(NamedTuple):
 
     cause: (cause, culprit) that does not pass by itself. robots: it waits for any of these.
     works: it is at work at a place. device_s: how long its door or lift may take [s].
+    to_confirm: its order, if that work is to wait for a confirmation.
     """
 
     cause: Optional[Tuple[str, str]] = None
     robots: Tuple[int, ...] = ()
     works: bool = False
     device_s: float = 0.0
+    to_confirm: str = ''
 
 
 def out_of_service(fleet: Fleet, number: int) -> str:
@@ -68,7 +70,9 @@ def blocker_of(now_s: float, fleet: Fleet, site: Site, number: int) -> Blocker:
         return Blocker(('device', handover))
     if UNDOCK_FAILED in report.errors:
         return Blocker(('fault', name))
-    if handover or report.safety == Reason.PAYLOAD or order is not None and order.wait_ms:
+    if order is not None and order.wait_ms:
+        return Blocker(works=True, to_confirm=order.order_id)
+    if handover or report.safety == Reason.PAYLOAD:
         return Blocker(works=True)
     if 'no_way' in report.errors:
         return Blocker(('closed', node_name(site, report.goal)))

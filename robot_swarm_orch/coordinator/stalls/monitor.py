@@ -58,6 +58,7 @@ class _Wait(NamedTuple):
 
     is_normal: bool
     cause: Optional[Tuple[str, str]] = None
+    to_confirm: str = ''
 
 
 class _Stalled(NamedTuple):
@@ -68,7 +69,11 @@ class _Stalled(NamedTuple):
 
 
 class StallMonitor:
-    """Watches the robots of a leader; `stalls` is the current result."""
+    """
+    Watches the robots of a leader; `stalls` is the current result.
+
+    to_confirm: for each robot in a queue behind one that waits for a confirmation, that order.
+    """
 
     def __init__(self, fleet: Fleet, planner: Planner, obstacles: Optional[ObstacleBoard] = None,
                  obstacle_alert_s: float = CoordinatorConfig.obstacle_alert_s):
@@ -84,6 +89,7 @@ class StallMonitor:
         self._waits: Dict[int, _Wait] = {}  # valid for one step
         self._due_s, self._slice, self._ratings = -inf, 0, 0
         self.stalls: Tuple[Stall, ...] = ()
+        self.to_confirm: Dict[str, str] = {}
 
     def step(self, now_s: float) -> None:
         """Sample the next robots if that is due; after the last of them, update `stalls`."""
@@ -105,6 +111,7 @@ class StallMonitor:
 
     def _sample(self, now_s: float, number: int) -> None:
         report, trip = self._fleet.reports.report_of(number), self._trips.get(number)
+        self.to_confirm.pop(self._fleet.keeper.names[number], None)
         node = -1 if out_of_service(self._fleet, number) else self._node_of(report)
         if node < 0:
             self._trips.pop(number, None)
@@ -139,6 +146,8 @@ class StallMonitor:
     def _examine(self, now_s: float, number: int, trip: Trip, clock_s: float) -> None:
         """Apply rules 2 and 3; clock_s: the trip's clock at the previous sample."""
         wait = self._wait_of(now_s, number)
+        if wait.to_confirm:
+            self.to_confirm[self._fleet.keeper.names[number]] = wait.to_confirm
         if wait.is_normal or wait.cause is None:
             trip.no_cause_s = now_s
         elif now_s - trip.no_cause_s < _CONFIRM_S and number not in self._stalled:
@@ -208,7 +217,7 @@ class StallMonitor:
             return _Wait(now_s - trip.device_s <= blocker.device_s)
         trip.device_s = None
         if not blocker.robots:
-            return _Wait(blocker.works, blocker.cause)
+            return _Wait(blocker.works, blocker.cause, blocker.to_confirm)
         ahead = max(blocker.robots, key=lambda other: self._trips[other].advanced_s
                     if other in self._trips else -inf)
         trip.blockers.add(ahead)
