@@ -41,7 +41,8 @@ def _displace(view: Availability, command: Command, places: Dict[str, str]) -> L
     decided: List[object] = []
     for name, record in records.items():
         if record.parking in places.values() and record.parking != places.get(name):
-            nodes = sorted((node for node in site.points if not site.deep_lane_at(node)),
+            nodes = sorted((node for node in site.points
+                            if not (node in site.guards or site.deep_lane_at(node))),
                            key=view.routes(name).from_node(view.node(name)).item)
             place = next((one for node in nodes if (one := site.node_names[node]) not in kept), '')
             kept.add(place)

@@ -104,7 +104,8 @@ def aside(view, name, taken=(), successor='', avoided=frozenset(), is_urgent=Fal
         way = way_to_refuge(floor, start)
         if way is not None:
             return name_at(site, way[-1])
-    here = name_at(site, start)  # for a robot that is boxed in, and has to give up its place
+    # A robot that is boxed in, and has to give up its place, stays; but not in a door or lift.
+    here = '' if start in site.guards else name_at(site, start)
     return next((name_at(site, node) for node in site.successors[start]
                  if node not in nodes | traps and node not in site.guards
                  and not site.deep_lane_at(node)),
