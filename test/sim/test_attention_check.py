@@ -64,6 +64,22 @@ def test_an_order_is_listed_whose_robot_queues_behind_one_that_waits_for_a_confi
 
 
 @pytest.mark.tier('commit')
+def test_an_alarm_lists_an_order_that_is_held_for_one_which_has_ended():
+    """No order is looked at again during an alarm, so its reason stays."""
+    site = {**BURIED['site'], 'deep_lanes': {}}
+    fetch = {'kind': 'move', 'pick': 'L1', 'drop': 'dock', 'load_id': 'P', 'at_s': 2}
+    run = Run(load_scenario({
+        'site': site, 'robots': {'r1': {'at': 'dock'}, 'r2': {'at': 'L2'}}, 'step_s': 0.1,
+        'pallets': {'stock': {'L1': 'P'}},
+        'orders': [{**fetch, 'order_id': 'first'}, {**fetch, 'order_id': 'held', 'at_s': 3}],
+        'events': [{'at_s': 4, 'send': {'alarm': {'text': 'fire'}}},
+                   {'at_s': 5, 'send': {'cancel': {'order_id': 'first'}}}]}))
+    run.advance(20)
+    assert 'order first' in run.fleet.leading_replica().state.live['held'].reason
+    assert any('held' in row.orders for row in rows_of(run.fleet.picture()))
+
+
+@pytest.mark.tier('commit')
 def test_orders_are_listed_whose_last_robot_waits_for_an_order_that_no_robot_can_take():
     assert record(31443, storage=True, checks_stalls=True).result.violations == ()
 
