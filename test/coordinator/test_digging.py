@@ -211,6 +211,17 @@ def test_nobody_waits_for_an_order_that_no_robot_can_do():
     assert 'order ship_P' not in run.state.order('ship_Q').reason
 
 
+def test_a_new_leader_does_not_assume_that_a_busy_robot_lacks_a_tool():
+    orders = [{'order_id': 'busy', 'kind': 'go', 'drop': 'dock_3', 'robot': 'r1', 'confirm': {}},
+              fetch('P', tools=['clamp'], at_s=2), fetch('Q', 'dock_1', at_s=2)]
+    robots = {'r1': {'at': 'park_1', 'tools': ['clamp']}, 'r2': {'at': 'park_2'}}
+    run = DigRun(orders, {'A1': 'P', 'A2': 'Q'}, robots, site={'digging': False}, coordinators=3,
+                 coordinator={'drop_wait_s': 2}, step_s=0.01,
+                 events=[{'at_s': 5, 'kill': 'leader'}])
+    run.run.advance(12)
+    assert 'order ship_P goes first' in run.state.live['ship_Q'].reason
+
+
 def test_a_dig_is_not_canceled_for_an_order_that_needs_it_too():
     """P can leave rack_1 only once R has left F1, which needs P gone."""
     run = DigRun([fetch('R', 'rack_1'), move('back', 'rack_1', 'F1'),

@@ -55,6 +55,11 @@ class BidBook:
             return ()
         return bid.offers
 
+    def knows_limits(self, robot: str, boot_id: int) -> bool:
+        """Return whether `limits` is no guess: the robot has told them, or is never asked."""
+        _, bid = self._bids.get(robot, (None, None))
+        return not self._period_s or bid is not None and bid.boot_id == boot_id
+
     def limits(self, robot, boot_id, otherwise) -> tuple:
         """Return (payload [kg], tools) as a robot's boot has told, else those of `otherwise`."""
         _, bid = self._bids.get(robot, (None, None))

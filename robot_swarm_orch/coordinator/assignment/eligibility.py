@@ -32,6 +32,8 @@ class Eligibility:
         self._charging, self._bids, self._appointments = charging, bids, appointments
         self._starts, self._pick_nodes = starts, groups.pick_nodes
         self._no_device_until_s: Dict[str, float] = {}
+        self._impossible: Dict[Lane, bool] = {}
+        self._impossible_s = -inf  # when that was worked out
 
     def lacks_payload(self, now_s: float, name: str) -> None:
         """Note that a robot's payload device does not respond."""
@@ -124,6 +126,24 @@ class Eligibility:
     def why_nobody(self, order: OrderRecord) -> Reason:
         """Return why no enrolled robot has what an order asks for; NONE if one has."""
         return self.who_could(self._starts.demands_of(order), False)
+
+    def is_impossible(self, order: OrderRecord) -> bool:
+        """Return whether every enrolled robot is known to lack something that an order needs."""
+        lane = self._starts.demands_of(order)
+        if not lane.is_selective:
+            return False
+        if self._impossible_s != self._view.now_s:
+            self._impossible, self._impossible_s = {}, self._view.now_s
+        if lane not in self._impossible:
+            names = [lane.robot] if lane.robot else self._state.keeper.enrolled_names()
+            self._impossible[lane] = all(self._surely_cannot(name, lane) for name in names)
+        return self._impossible[lane]
+
+    def _surely_cannot(self, name: str, lane: Lane) -> bool:
+        bar = self._why_never(name, lane)
+        if bar in (Bar.TOO_HEAVY, Bar.LACKS_TOOLS):  # a new leader has not heard a busy robot yet
+            return bool(self._bids.knows_limits(name, self._boot_of(name)))
+        return bar not in (None, Bar.NEVER_CONNECTED)
 
     def equipped(self, order: OrderRecord) -> List[str]:
         """Return a working robot of each region that has one with what an order asks for."""

@@ -49,14 +49,14 @@ class OrderGraph:
     """
     Reads the fleet state, and keeps only caches.
 
-    why_nobody: says why no enrolled robot can do an order; dispatch sets it.
+    is_impossible: says whether no enrolled robot can do an order; dispatch sets it.
     """
 
     def __init__(self, state: FleetState, site: Site, ros_time: Callable[[], float] = lambda: 0.0):
         """Take the site, and the time by which orders are due."""
         self._state, self._site, self._ros_time = state, site, ros_time
         self.loads = LoadSequence(state, site, ros_time)
-        self.why_nobody: Callable[[OrderRecord], Optional[str]] = lambda order: None
+        self.is_impossible: Callable[[OrderRecord], bool] = lambda order: False
         self._version: Optional[Tuple[int, int]] = None
         self._needs: Dict[str, List[Need]] = {}
         self._group_needs: Dict[Tuple[str, str], Need] = {}
@@ -230,7 +230,7 @@ class OrderGraph:
                 part.code in WILL_PASS or 'order' in part.args
                 for part in as_reason(order.reason).parts()):
             return _NEVER
-        if order.state == State.WAITING and self.why_nobody(order):
+        if order.state == State.WAITING and self.is_impossible(order):
             return _NEVER
         # A load in the way that no order removes counts once the order is held for it.
         return [need for need in self.needs(order) if need.orders or not need.place]

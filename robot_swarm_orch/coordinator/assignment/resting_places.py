@@ -4,8 +4,8 @@
 Gives each robot that has a charger or a parking place its intent (`coordinator/intents.py`).
 
 A charging robot makes way for others unless it is very low. Once its absences have cost it a
-noticeable charge, it stays until it has gained twice that. So a low robot gains charge however
-busy the site is, and holds up others only for as long as that takes.
+noticeable charge, it stays until it has gained twice that. So a low robot does not run down
+however busy the site is, and holds up others only for as long as that takes.
 """
 
 from typing import Collection, Mapping, Optional

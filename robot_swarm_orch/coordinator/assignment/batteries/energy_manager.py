@@ -28,7 +28,8 @@ _WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
-_CHEAP_LEG = 0.05    # of the charge that a robot has
+# A loaded robot goes on with a leg that takes this share of its charge, and takes one up again.
+_CHEAP_TO_GO_ON, _CHEAP_TO_RESUME = 0.05, 0.035
 
 
 class EnergyManager:
@@ -152,17 +153,18 @@ class EnergyManager:
         if report.battery >= _NEARLY_FULL and not self._view.consumption(name).is_measured:
             needs /= UNMEASURED
         keeps = self._reserve
-        if report.battery < _NEARLY_FULL and not self._delivers_first(order, needs):
+        if report.battery < _NEARLY_FULL and not self._is_cheap(order, needs, _CHEAP_TO_GO_ON):
             keeps += forecast.queueing(name)
         if self._view.is_dense:  # every trip has waits, and a recall wastes all robots' moves
             return report.battery < needs + keeps * 0.3
         is_waiting = self._view.now_s - self._moved_s[name] >= _STANDS_S
         return report.battery < needs + keeps * (0.9 if is_waiting else 0.4)
 
-    def _delivers_first(self, order: OrderRecord, leg: float) -> bool:
+    def _is_cheap(self, order: OrderRecord, leg: float, share: float) -> bool:
         """Return whether a loaded robot's leg costs too little to matter in a charger's queue."""
-        return bool(order.state in saga.CARRYING
-                    and leg < _CHEAP_LEG * self._view.battery(order.robot))
+        battery = self._view.battery(order.robot)
+        return bool(order.state in saga.CARRYING and battery > self._reserve
+                    and leg < share * battery)
 
     def _recall(self, order: OrderRecord) -> List[object]:
         forecast, name = self._forecast, order.robot
@@ -200,7 +202,7 @@ class EnergyManager:
 
     def _needs(self, order: OrderRecord) -> float:
         leg = self._forecast.for_leg(order)
-        if self._delivers_first(order, leg):
+        if self._is_cheap(order, leg, _CHEAP_TO_RESUME):
             return float(leg + self._reserve)
         return float(leg + self._reserve + self._forecast.queueing(order.robot) + _HYSTERESIS)
 

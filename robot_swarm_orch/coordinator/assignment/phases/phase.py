@@ -47,7 +47,7 @@ class Fleet:
         self.appointments = Appointments(view, self.starts)
         self.rules = Eligibility(self.forecast, self.charging, self.bids, self.starts,
                                  self.groups, self.appointments)
-        view.graph.why_nobody = weakly(self.rules.why_nobody)
+        view.graph.is_impossible = weakly(self.rules.is_impossible)
         self.digging = Digging(view, self.rules, self.choice)
         self.places = OrderPlaces(view, self.rules, self.groups, self.digging, self.charging)
         self.queue = OrderQueue(view, self.starts, self.groups)
