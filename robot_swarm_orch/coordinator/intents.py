@@ -40,8 +40,8 @@ class Intent:
     Written by dispatch: `node` of its place; whether it `is_sent` there now, and `is_urgent` on
     that drive; whether it `must_charge`; `stays_below`, the charge below which it is not moved
     off; `charge_rate`, per second.
-    Written by traffic control: `stage`; `left_with`, its charge when it last began to make way;
-    `lost`, how much of that it has used before it was back.
+    Written by traffic control: `stage`; `left_with`, its charge when it began to make way;
+    `lost`, how much of that it has used before it was back. Both can span several absences.
     """
 
     node: int

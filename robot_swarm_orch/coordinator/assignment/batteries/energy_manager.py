@@ -28,7 +28,8 @@ _WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
-# A loaded robot goes on with a leg that takes this share of its charge, and takes one up again.
+# A loaded robot delivers before it queues for a charger if its leg costs less than this share of
+# its charge. A parked one needs the smaller share to resume, so that the decision does not flip.
 _CHEAP_TO_GO_ON, _CHEAP_TO_RESUME = 0.05, 0.035
 
 
