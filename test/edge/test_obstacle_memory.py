@@ -14,6 +14,7 @@ HEIGHT_M = 0.5
 # Boxes as their lowest and highest corner.
 CARTON = (3.0, -0.2, 0.0), (3.4, 0.2, 0.3)
 PERSON = (2.9, -0.1, 0.0), (3.1, 0.1, 1.8)
+POST = (3.0, -0.05, 0.0), (3.1, 0.05, 0.35)
 FORKS = (3.0, -0.3, 0.2), (4.0, 0.3, 0.26)
 LIDAR = np.arange(-180, 180, 0.5), np.arange(-15, 16, 2)
 DEPTH_CAMERA = np.arange(-40, 40, 0.5), np.arange(-29, 30, 1)
@@ -117,6 +118,21 @@ def test_odometry_that_is_silent_while_the_robot_brakes_moves_no_obstacle():
         robot.look(2.8, CARTON, odometry=last)
     robot.look(2.8, CARTON)
     assert robot.ahead_m == pytest.approx(0.2, abs=0.05)
+
+
+@pytest.mark.parametrize('side', [1, -1])
+def test_a_turn_that_begins_and_ends_abruptly_frees_nothing_that_is_hidden(side):
+    robot = Robot()
+    for x_m in np.arange(0.0, 2.21, 0.1):
+        robot.look(x_m, POST, blind_m=0.9)
+    yaw_rad = rate = 0.0
+    for next_rate in side * np.array([2.0, 4.0, 6.0, 4.0, 2.0, 0.0, 0.0]):
+        # The odometry is one tick newer than the cloud.
+        next_rad = yaw_rad + 0.05 * (rate + next_rate)
+        odometry = Odometry(Pose(2.2, 0.0, next_rad), Motion(0.0, next_rate), robot.now_s + 0.2)
+        nearest_m = robot.look(2.2, POST, yaw_rad=yaw_rad, odometry=odometry, blind_m=0.9)
+        assert nearest_m == pytest.approx(0.8, abs=0.05)
+        yaw_rad, rate = next_rad, next_rate
 
 
 def test_no_echo_frees_nothing_within_the_minimum_range():

@@ -12,6 +12,7 @@ Beams pass beneath raised forks or a table top. A thin thing under which that ha
 """
 
 from cmath import rect
+from dataclasses import replace
 from math import inf, isfinite, pi
 from typing import NamedTuple, Optional, Sequence, Tuple
 
@@ -20,7 +21,7 @@ from robot_swarm_orch.edge.poses import compose, distance_m, ORIGIN, pose_at, re
 from robot_swarm_orch.edge.ranging.clouds import (
     beams_of, BINS, bins_of, CELL_M, Hits, LevelCloud, RANGE_M, reach_m)
 from robot_swarm_orch.edge.ranging.coverage import Coverage
-from robot_swarm_orch.types import Odometry, Pose
+from robot_swarm_orch.types import Motion, Odometry, Pose
 
 _SIDE = 2 * round(RANGE_M / CELL_M) + 8  # cells, with a border
 _BELOW_TOP_M = 0.03  # a beam that only grazes the top proves nothing
@@ -73,6 +74,7 @@ class ObstacleMemory:
                                for kind in (complex, float, float, float, bool, float)))
         self._pose = ORIGIN  # of the base in the memory's frame, which never jumps
         self._last: Optional[Odometry] = None  # as of the last cloud
+        self._measured: Optional[Odometry] = None  # the newest when that cloud was read
         self._nearest_m = inf  # of all echoes: the sensor may be blind within that
         self._way_m = 0.0
         self._unchecked_m, self._has_left_start = inf, False
@@ -131,7 +133,8 @@ class ObstacleMemory:
 
     def _move(self, odometry: Odometry, taken_s: float) -> bool:
         """Follow the robot to where it took a cloud; return False if that is not known."""
-        pose = pose_at(odometry, taken_s)
+        before, self._measured = self._measured or odometry, odometry
+        pose = pose_at(_with_mean_yaw_rate(before, odometry, taken_s), taken_s)
         if not (abs(taken_s - odometry.taken_s) <= _STALE_S
                 and isfinite(pose.x_m + pose.y_m + pose.yaw_rad)):
             return False
@@ -206,6 +209,22 @@ def _stops_beam(cloud: LevelCloud, slopes: np.ndarray, beams: np.ndarray, ranges
     return np.asarray((heights_m <= tops_m)
                       & (heights_m + arrives * _BEYOND * CELL_M > _BELOW_TOP_M)
                       & (cloud.height_m + slopes[beams, bins + _BEYOND] * ranges_m > tops_m))
+
+
+def _with_mean_yaw_rate(before: Odometry, newest: Odometry, since_s: float) -> Odometry:
+    """
+    Return the newest odometry with its mean yaw rate since a moment, judged by an earlier one.
+
+    The newest rate alone misplaces a cloud when a turn begins or ends. Beams beside an obstacle
+    would then seem to pass through it.
+    """
+    apart_s = newest.taken_s - before.taken_s
+    rate = newest.motion.yaw_rate_radps
+    change = before.motion.yaw_rate_radps - rate
+    if not (0.0 < apart_s <= _STALE_S and isfinite(change)):
+        return newest
+    share = min(1.0, max(0.0, 0.5 * (newest.taken_s - since_s) / apart_s))
+    return replace(newest, motion=Motion(newest.motion.speed_mps, rate + share * change))
 
 
 def _step(before: Odometry, after: Odometry) -> Pose:
