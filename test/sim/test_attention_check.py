@@ -76,7 +76,23 @@ def test_an_alarm_lists_an_order_that_is_held_for_one_which_has_ended():
                    {'at_s': 5, 'send': {'cancel': {'order_id': 'first'}}}]}))
     run.advance(20)
     assert 'order first' in run.fleet.leading_replica().state.live['held'].reason
+    assert 'order first' not in run.fleet.leading_replica().waiting_reason('held')
     assert any('held' in row.orders for row in rows_of(run.fleet.picture()))
+
+
+@pytest.mark.tier('commit')
+def test_an_order_is_listed_whose_load_an_ended_order_has_taken():
+    site = {**BURIED['site'], 'deep_lanes': {}}
+    fetch = {'kind': 'move', 'pick': 'L1', 'load_id': 'P'}
+    run = Run(load_scenario({
+        'site': site, 'robots': {'r1': {'at': 'L1'}}, 'step_s': 0.1,
+        'pallets': {'stock': {'L1': 'P'}}, 'world': {'pick_s': 1, 'drop_s': 1},
+        'orders': [{**fetch, 'order_id': 'first', 'drop': 'L2', 'at_s': 2},
+                   {**fetch, 'order_id': 'late', 'drop': 'dock', 'at_s': 3}]}))
+    run.advance(40)
+    assert list(run.fleet.leading_replica().state.live) == ['late']
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'late' in row.orders]
+    assert 'already taken' in row.text
 
 
 @pytest.mark.tier('commit')

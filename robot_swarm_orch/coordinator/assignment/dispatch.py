@@ -137,9 +137,19 @@ class Dispatch:
                                                                 cause=failure.cause))
         if order.refuge and (why := why_failed(order)):
             return replace(status, reason=why)
-        if order.state != saga.State.WAITING or order.held_ms:
+        if order.state != saga.State.WAITING or (self.is_held(order) if now else order.held_ms):
             return status
-        return replace(status, reason=self._why_waits(order, status.reason, now))
+        last_reason = '' if order.held_ms else status.reason
+        return replace(status, reason=self._why_waits(order, last_reason, now))
+
+    def is_held(self, order: OrderRecord) -> bool:
+        """
+        Return whether an order waits for the reason with which it was held.
+
+        An alarm for the whole site stops the rounds, so what would have passed waits for that.
+        """
+        return bool(order.held_ms) and not (
+            self._state.alarms.is_site_wide and not as_reason(order.reason).needing_person())
 
     def _why_waits(self, order: OrderRecord, last_reason: str, now: bool) -> str:
         fleet, order_id, backlog = self.fleet, order.order_id, self.fleet.queue.backlog

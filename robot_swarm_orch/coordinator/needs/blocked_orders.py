@@ -57,7 +57,7 @@ class BlockedOrders:
             yield 1
         ready = []
         for order in filter(None, map(state.live.get, tuple(state.waiting))):
-            if order.order_id not in backlog or order.held_ms and not self._is_outdated(order):
+            if order.order_id not in backlog or self._dispatch.is_held(order):
                 self._look_at(order, self._dispatch.status_of(order).reason)
             else:
                 ready.append(order.order_id)
@@ -99,11 +99,6 @@ class BlockedOrders:
             if not left or not any(self._lanes.values()):
                 return
             ready = left
-
-    def _is_outdated(self, order: OrderRecord) -> bool:
-        """Return whether an order is held for one that has ended, which can last for an alarm."""
-        awaited = self._awaited_by(order, as_reason(order.reason))
-        return bool(awaited) and awaited not in self._state.live
 
     def _has_waited(self, order: OrderRecord) -> bool:
         return self._view.now_ms - (order.held_ms or order.changed_ms) >= PATIENCE_MS
