@@ -29,12 +29,18 @@ _QUIET_S = 3.0
 _STARVED_S, _STARVED_MOVES = 60.0, 20.0
 """A robot starves after waiting for this long [s], plus the time of this many moves."""
 
+_IN_TURN = 3.0
+"""It waits this many times as long in a schedule that has not let a later journey overtake it.
+
+Where robots have little room, each journey takes minutes, and a new plan would undo its moves.
+"""
+
 
 class _Journey:
     """One robot's way to its current goal; `attempts` counts the plans that were made for it."""
 
-    def __init__(self, goal: int, node: int):
-        self.goal, self.node, self.attempts = goal, node, 0
+    def __init__(self, goal: int, node: int, began_s: float):
+        self.goal, self.node, self.began_s, self.attempts = goal, node, began_s, 0
         self.visits = {node: 1}
         self.held, self.granted_s = 1, -inf  # how many nodes it holds, and when that last grew
         self.obstructed_s = -inf  # when it last waited for an obstacle; starting takes a moment
@@ -50,6 +56,7 @@ class ProgressWatch:
         self._waits_for_device = waits_for_device
         self._journeys: Dict[int, _Journey] = {}
         self._circling: Dict[int, int] = {}  # robot -> its most visits, from _VISITS on
+        self._overtaking_s = -inf  # the latest beginning of a journey that has ended
 
     def observe(self, request: ReservationRequest) -> None:
         """Take in a robot's newest report."""
@@ -58,7 +65,9 @@ class ProgressWatch:
             return
         journey = self._journeys.get(robot)
         if journey is None or journey.goal != request.goal:
-            self._journeys[robot] = _Journey(request.goal, held[0])
+            if journey is not None and journey.goal >= 0:
+                self._overtaking_s = max(self._overtaking_s, journey.began_s)
+            self._journeys[robot] = _Journey(request.goal, held[0], request.goal_s)
             self._circling.pop(robot, None)
             return
         if len(held) > journey.held:
@@ -91,7 +100,7 @@ class ProgressWatch:
                     if (for_s := now_s - max(request.active_s, request.goal_s)) >= _QUIET_S
                     and request.goal >= 0 and request.report.wanted and request.report.held}
         starved = {robot for robot, for_s in waited_s.items()
-                   if for_s > _STARVED_S and for_s > self._starved_s(robot)}
+                   if for_s > _STARVED_S and for_s > self._starved_s(robot, is_scheduled)}
         deadlocked = self._waits.stuck(waited_s, lambda robot: self._is_active(now_s, robot) or (
             is_scheduled and robot in self._requests
             and now_s - self._requests[robot].worked_s < _QUIET_S))
@@ -99,9 +108,12 @@ class ProgressWatch:
             robot for robot, visits in self._circling.items()
             if robot in self._requests and (visits >= _SCHEDULED_VISITS or not is_scheduled)}
 
-    def _starved_s(self, robot: int) -> float:
-        moves = self._graph.moves_from(self._requests[robot].end)
-        return _STARVED_S + _STARVED_MOVES * max((move.time_s for move in moves), default=0.0)
+    def _starved_s(self, robot: int, is_scheduled: bool) -> float:
+        request = self._requests[robot]
+        moves = self._graph.moves_from(request.end)
+        limit_s = _STARVED_S + _STARVED_MOVES * max((move.time_s for move in moves), default=0.0)
+        is_in_turn = is_scheduled and self._overtaking_s <= max(request.active_s, request.goal_s)
+        return _IN_TURN * limit_s if is_in_turn else limit_s
 
     def _is_active(self, now_s: float, robot: int) -> bool:
         """Return whether a robot moves, is about to, works, or waits for a plan or device."""

@@ -7,6 +7,7 @@ import random
 import re
 import sys
 from types import ModuleType
+from unittest.mock import patch
 
 import pytest
 from robot_swarm_orch.routing import (
@@ -68,14 +69,28 @@ def check_solver(cases, most=None):
             questions = rng.sample(questions, most)
         for nodes, goal, is_possible in questions:
             positions = dict(enumerate(nodes))
-            moves = finish(deadlock_solver.solve(graph, deadlock_solver.Problem(
-                positions, 0, goal, dict(enumerate(reference.barred)))))
-            assert (moves is not None) == is_possible, (site.successors, nodes, goal)
-            if moves is not None:
-                plan = joint_plan.JointPlan(graph, trips.trips_of(graph, positions, moves))
-                assert execute(reference, plan, list(nodes), rng)[0] == goal
+            answers = both_plans(graph, deadlock_solver.Problem(
+                positions, 0, goal, dict(enumerate(reference.barred))))
+            for moves in dict.fromkeys(answers):
+                assert (moves is not None) == is_possible, (site.successors, nodes, goal)
+                if moves is not None:
+                    plan = joint_plan.JointPlan(graph, trips.trips_of(graph, positions, moves))
+                    assert execute(reference, plan, list(nodes), rng)[0] == goal
+            if is_possible:
+                assert time_s(answers[0]) <= time_s(answers[1]) + 1e-9
                 found += 1
     return found
+
+
+def both_plans(graph, problem):
+    """Return the solver's plan, and the one that it would find on a large site."""
+    plan = finish(deadlock_solver.solve(graph, problem))
+    with patch.dict(deadlock_solver.solve.__globals__, _PUZZLE_STATES=0):
+        return plan, finish(deadlock_solver.solve(graph, problem))
+
+
+def time_s(moves):
+    return sum(move.time_s for move in moves)
 
 
 def execute(reference, plan, nodes, rng):
@@ -139,6 +154,15 @@ def test_the_guarantee_is_true_on_larger_roadmaps():
 @pytest.mark.tier('rotation')
 def test_the_solver_answers_every_question_on_all_two_way_roadmaps_of_six_nodes():
     assert check_solver(plain_cases((6,)))
+
+
+def test_plans_on_a_small_crowded_site_are_a_tenth_shorter_than_those_found_first():
+    site, rng = load_site(generate(21903).scenario['site']), random.Random(1)
+    graph, charger = MoveGraph(site, 2.0), site.places['charger_1'].node
+    plans = [both_plans(graph, deadlock_solver.Problem(
+        dict(enumerate(rng.sample(site.standing_nodes, 9))), 0, charger)) for _ in range(20)]
+    quickest_s, first_s = (sum(map(time_s, some)) for some in zip(*plans))
+    assert quickest_s < 0.9 * first_s
 
 
 def plain_guarantee():
