@@ -164,6 +164,11 @@ def test_a_forklift_docks_at_a_new_dock_that_it_had_to_leave_first():
     assert fleet.world.x[0] > 11.4
 
 
+def test_a_dock_is_removed_from_a_site_where_robots_pass_obstacles():
+    passing = {'passing': {'free_m': 1.0}}
+    run_through({**DOCK, **passing}, passing, {'FL1': 'P'}, GO, MOVE)
+
+
 def test_a_robot_that_has_docked_before_docks_again_after_a_change():
     result = Run(load_scenario({
         'site': {**RING, **DOCK}, 'robots': {'FL1': {'at': 'Q'}}, 'duration_s': 120,

@@ -105,8 +105,9 @@ class _SiteIndex(Lanes):
     def __init__(self, site: Site, robots: Tuple[str, ...]):
         super().__init__(site)
         self._zones = frozenset(node for zone in site.free_zones for node in zone.points)
+        docked = site.docks.keys() & site.places.keys()  # a change takes places out of use
         self._docks = {node: max(abs(complex(*dock.way_m)) for dock in site.docks_at(node))
-                       + site.pose_error_m for node in site.nodes_of(site.docks)}
+                       + site.pose_error_m for node in site.nodes_of(docked)}
         self._sizes = {(_inscribed_m(site, name), site.barred_to(name)) for name in robots}
         self._near: Dict[object, Tuple[List[Lane], List[_Claim]]] = {}
 
