@@ -3,6 +3,8 @@
 """A leader that works slowly keeps its lead; one that stands still loses it as soon as ever."""
 
 from itertools import count
+from queue import Queue
+import threading
 from types import SimpleNamespace
 
 from coordinator_rig import Group, move, STEP_S
@@ -16,7 +18,7 @@ from robot_swarm_orch.coordinator.replica import Lifeline
 from robot_swarm_orch.coordinator.replication.keep_alive import step_limit_s
 from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.right_of_way.units import Units
-from robot_swarm_orch.nodes.coordinator.heartbeat_thread import BusyHeartbeats
+from robot_swarm_orch.nodes.coordinator.heartbeat_thread import BusyHeartbeats, HeartbeatThread
 from robot_swarm_orch.raft import Role
 from robot_swarm_orch.types import OrderState
 
@@ -293,3 +295,17 @@ def test_a_follower_in_a_hurry_stores_and_answers_and_applies_later():
     assert follower.state.order('one') is None
     follower.poll(group.now_s)
     assert follower.state.order('one') is not None
+
+
+def test_the_heartbeat_thread_is_restarted_after_an_error(monkeypatch):
+    errors, failed = Queue(), set()
+    monkeypatch.setattr(threading, 'excepthook', errors.put)
+    heartbeats = HeartbeatThread(CoordinatorConfig(), SimpleNamespace(due_s=lambda now_s: 1 / 0),
+                                 send=None, is_active=lambda: True)
+    for _ in range(2):
+        heartbeats.watch()
+        thread = errors.get(timeout=30).thread
+        thread.join()
+        failed.add(thread)
+    heartbeats.close()
+    assert len(failed) == 2

@@ -52,8 +52,8 @@ class HeartbeatThread:
         self._thread: Optional[Thread] = None
 
     def watch(self) -> None:
-        """Watch the calling thread; a leader calls this before it works."""
-        if self._thread is None:
+        """Watch the calling thread, also after an error; a leader calls this before it works."""
+        if self._thread is None or not (self._thread.is_alive() or self._closed.is_set()):
             cpu_s = partial(time.clock_gettime, time.pthread_getcpuclockid(get_ident()))
             self._thread = Thread(target=self._run, args=(self._make(cpu_s),), name='heartbeats',
                                   daemon=True)
