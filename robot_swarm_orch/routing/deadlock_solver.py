@@ -20,8 +20,7 @@ makes the search complete: there are finitely many states, and it can reach each
 What matters most about a state is where the robot is, and how many others are in each branch
 around it. States that repeat those numbers are tried later.
 
-On a small site with few free nodes, a journey takes minutes and there are few states. The solver
-then tries them in the order of their cost, and so finds the quickest plan.
+On a small site with few free nodes, `puzzle_solver.py` finds the quickest plan instead.
 
 The solver is a generator that yields after each small piece of work, so that its caller can spread
 it over many ticks. It reads no clock.
@@ -30,12 +29,12 @@ it over many ticks. It reads no clock.
 from dataclasses import dataclass, field
 from heapq import heappop, heappush
 from itertools import count, islice, permutations
-from math import comb
 from typing import (
     AbstractSet, Callable, Dict, FrozenSet, Generator, List, Mapping, NamedTuple, Optional,
     Sequence, Set, Tuple, TypeVar)
 
 from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
+from robot_swarm_orch.routing.puzzle_solver import is_small, Puzzle, quickest
 
 _T = TypeVar('_T')
 Work = Generator[None, None, _T]
@@ -57,9 +56,6 @@ _IN_THE_WAY = 1000.0  # for leaving a robot on the route
 _UNWELCOME = 4.0      # for leaving a robot on a node of `Problem.unwelcome`
 _NEXT_KIND = 30.0     # added to a state before its next kind of successors is tried
 _REPEATED = 100.0     # for each earlier state with the same numbers of robots in the branches
-
-_PUZZLE_FREE, _PUZZLE_STATES = 4, 3000
-"""With at most so many free nodes and states, the quickest plan is sought."""
 
 _BRANCH_NODES = 64
 """A branch is explored for this many nodes."""
@@ -134,43 +130,21 @@ class _Solver:
         near = route[:problem.horizon]
         self._target, self._beyond = near[-1].end, _locks_of(route[len(near):])
         self._move_s = _time_s(near) / len(near)
-        if not self._beyond and self._is_small_puzzle():
-            return (yield from self._quickest())
+        site = self._graph.site
+        if (not self._beyond and len(self._barred) == 2
+                and is_small(len(site.points) - len(site.guards), len(self._start))):
+            return (yield from quickest(self._puzzle()))
         return (yield from self._search())
 
-    def _is_small_puzzle(self) -> bool:
-        """Return whether few nodes are free, the others are alike, and all states can be tried."""
-        site, others = self._graph.site, len(self._start) - 1
-        nodes = len(site.points) - len(site.guards)
-        return (len(self._barred) == 2 and 0 < nodes - len(self._start) <= _PUZZLE_FREE
-                and nodes * comb(nodes - 1, others) <= _PUZZLE_STATES)
-
-    def _quickest(self) -> Work[Optional[Moves]]:
-        """Return the moves that take the least time in sum; all other robots are of type 1."""
-        unwelcome, tie = self._problem.unwelcome, count()
-        queue: List[Tuple[float, int, bool, int, FrozenSet[int], Moves]] = [
-            (0.0, next(tie), False, _position(self._start), frozenset(self._start), ())]
-        done: Set[Tuple[int, FrozenSet[int]]] = set()
-        while queue:
-            cost_s, _, is_end, here, taken, moves = heappop(queue)
-            if is_end:
-                return moves
-            if (here, taken) in done:
-                continue
-            yield
-            done.add((here, taken))
-            if here == self._target:
-                extra_s = _UNWELCOME * self._move_s * len(unwelcome & (taken - {here}))
-                heappush(queue, (cost_s + extra_s, next(tie), True, here, taken, moves))
-                continue
-            for node in sorted(taken):
-                for move in self._moves(node, _FIRST if node == here else 1):
-                    if taken.isdisjoint(move.locks) and (not move.areas or self._play(
-                            dict.fromkeys(taken, _FIRST), (move,))):
-                        heappush(queue, (cost_s + move.time_s, next(tie), False,
-                                         move.end if node == here else here,
-                                         taken - {node} | {move.end}, (*moves, move)))
-        return None
+    def _puzzle(self) -> Puzzle:
+        """Return a problem in which all other robots have the same type."""
+        site = self._graph.site
+        nodes = frozenset(site.points).difference(site.guards).union(self._start)
+        return Puzzle(
+            nodes, nodes.difference(self._start), _position(self._start), self._target,
+            lambda node, is_first: self._moves(node, _FIRST if is_first else 1),
+            lambda move, occupied: self._play(dict.fromkeys(occupied, 1), (move,)),
+            dict.fromkeys(self._problem.unwelcome, _UNWELCOME * self._move_s))
 
     def _search(self) -> Work[Optional[Moves]]:
         start = _State(self._key(self._start), None, (), 0.0)

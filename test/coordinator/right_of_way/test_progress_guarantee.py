@@ -11,7 +11,7 @@ from unittest.mock import patch
 
 import pytest
 from robot_swarm_orch.routing import (
-    deadlock_solver, joint_plan, progress_guarantee, sidings, trips)
+    deadlock_solver, joint_plan, progress_guarantee, puzzle_solver, sidings, trips)
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.site import load_site
@@ -85,7 +85,7 @@ def check_solver(cases, most=None):
 def both_plans(graph, problem):
     """Return the solver's plan, and the one that it would find on a large site."""
     plan = finish(deadlock_solver.solve(graph, problem))
-    with patch.dict(deadlock_solver.solve.__globals__, _PUZZLE_STATES=0):
+    with patch.object(puzzle_solver, 'STATES_MAX', 0):
         return plan, finish(deadlock_solver.solve(graph, problem))
 
 
