@@ -27,7 +27,8 @@ from robot_swarm_orch.integrations.vda5050.virtual import Faults, VirtualVehicle
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle, seen_from
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Odometry, Pose
+from robot_swarm_orch.types import (
+    LoadAction, LoadReading, LoadRequest, Motion, Odometry, Pose, STANDSTILL)
 
 _ON_NODE_M = 0.01
 _MOVED_M = 1.0  # a body that gets further in one tick was moved by a person
@@ -141,6 +142,8 @@ class ThirdParty:
                     ahead_m - sqrt(reach_m ** 2 - left_m ** 2), config.react_s,
                     world.brakes.now_mps2.item(self.index)))
         self.robot.field_violation = bool(motion.speed_mps) and most_mps < STILL_MPS
+        if self.robot.field_violation:  # a protective stop ends steering too
+            return STANDSTILL
         return replace(motion, speed_mps=max(-most_mps, min(most_mps, motion.speed_mps)))
 
 

@@ -6,8 +6,10 @@ from itertools import groupby
 from pathlib import Path
 
 import pytest
+from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.world import REST_SHARE
 import yaml
 
 pytestmark = pytest.mark.tier('commit')
@@ -105,3 +107,36 @@ def test_a_parked_robot_returns_once_its_way_is_clear():
         {'kind': 'park', 'drop': 'park_1', 'robot': 'r2', 'at_s': 16}])
     first, second = stays(passed(document, full=True), 'park_2')
     assert first[-1][0] > 15.0 and second[-1][0] > 74.0
+
+
+CORRIDOR = {
+    'nodes': {**{f'n{x}': [3 * x, 0] for x in range(5)}, 'p': [3, 3]},
+    'edges': [*([f'n{x}', f'n{x + 1}'] for x in range(4)), ['n1', 'p']],
+    'places': {'west': ['station', 'n0'], 'east': ['station', 'n4'],
+               'charger': ['charger', 'n3'], 'park': ['parking', 'p']}}
+
+
+@pytest.mark.parametrize('scheduled', [0, 100])
+def test_a_wait_for_a_robot_that_must_charge_first_is_no_stall(scheduled):
+    run, told = Run(load_scenario({
+        'site': CORRIDOR, 'step_s': 0.1, 'coordinators': 1, 'duration_s': 200,
+        'coordinator': {'schedule_robots_max': scheduled},
+        'robots': {'r1': {'at': 'charger', 'battery': 0.08}, 'r2': {'at': 'west'}},
+        'orders': [{'order_id': 'a', 'kind': 'go', 'drop': 'east', 'robot': 'r2'}]})), []
+    run.every(1.0, lambda: told.extend(map(run.fleet.why, ('r1', 'r2'))))
+    assert run.finish().passed and run.fleet.now_s > 60
+    assert not [text for text in told if 'stalled' in text or 'charging at park' in text]
+
+
+def test_a_vehicle_that_its_safety_field_stops_uses_no_more_than_one_at_rest():
+    run = Run(load_scenario({
+        'site': CORRIDOR, 'step_s': 0.05, 'coordinators': 1, 'lidar': True,
+        'robot': {'battery_drive_h': 0.5},
+        'robots': {'r1': {'at': 'park', 'vda5050': True, 'speed_mps': 1.3}},
+        'orders': [{'order_id': 'a', 'kind': 'go', 'drop': 'east'}]}))
+    run.fleet.world.obstacles = (Obstacle(4.6, 0.3, 0.2, 'box'),)
+    run.advance(13)
+    before = run.fleet.world.battery[0]
+    run.advance(6)  # later, it backs out
+    assert 'safety field' in run.fleet.why('r1')
+    assert before - run.fleet.world.battery[0] == pytest.approx(6 / 1800 * REST_SHARE, rel=0.05)

@@ -153,8 +153,7 @@ class Traffic:
         request = self._requests.get(robot)
         if request is None:
             request = self._requests[robot] = ReservationRequest(robot)
-        is_pinned = robot in self.intents and self.intents[robot].pins(report)
-        request.receive(now_s, report, priority, awaits_work or is_pinned)
+        request.receive(now_s, report, priority, awaits_work or self.is_pinned(robot, report))
         self._containment.call(self._rules.name, None, self._making_way.observe, request)
         if robot in self._manual.nodes and any(
                 self._next_units.is_at(report.pose, node) for node in report.held):
@@ -348,6 +347,10 @@ class Traffic:
     def is_paused(self, robot: int) -> bool:
         """Return whether a robot is paused, or is in an area that is."""
         return self._restrictions.is_paused(robot)
+
+    def is_pinned(self, robot: int, report: Report) -> bool:
+        """Return whether a robot has to gain charge before it can make way."""
+        return robot in self.intents and self.intents[robot].pins(report)
 
     def obstacle(self, robot: int) -> Optional[Obstacle]:
         """Return why the last decision withheld a node from a robot; None if it did not."""

@@ -35,7 +35,7 @@ class Blocker(NamedTuple):
     What one robot waits for; all empty if that is unknown.
 
     cause: (cause, culprit) that does not pass by itself. robots: it waits for any of these.
-    works: it is at work at a place. device_s: how long its door or lift may take [s].
+    works: it works, or must charge, at a place. device_s: how long its door or lift may take [s].
     to_confirm: its order, if that work is to wait for a confirmation.
     """
 
@@ -72,7 +72,7 @@ def blocker_of(now_s: float, fleet: Fleet, site: Site, number: int) -> Blocker:
         return Blocker(('fault', name))
     if order is not None and order.wait_ms:
         return Blocker(works=True, to_confirm=order.order_id)
-    if handover or report.safety == Reason.PAYLOAD:
+    if handover or report.safety == Reason.PAYLOAD or fleet.traffic.is_pinned(number, report):
         return Blocker(works=True)
     if 'no_way' in report.errors:
         return Blocker(('closed', node_name(site, report.goal)))

@@ -209,7 +209,12 @@ class EnergyManager:
 
     def waits(self) -> List[Tuple[str, str]]:
         """Return (robot, its charger or '') for the robots that charge or wait for a charger."""
-        robots = self._state.robots
         return [(name, '') for name in (*self.plan.waiting, *self.plan.cut_off)] + [
-            (name, robots[name].parking or name_at(self._view.site, self._view.node(name)))
+            (name, self._charger_of(name))
             for name in sorted(self.plan.busy.difference(self.plan.waiting))]
+
+    def _charger_of(self, robot: str) -> str:
+        """Return where a robot was sent to charge or was found charging, also as it makes way."""
+        view, intent = self._view, self._view.intent(robot)
+        return self._state.robots[robot].parking or name_at(
+            view.site, intent.node if intent else view.node(robot))
