@@ -140,3 +140,14 @@ def test_a_vehicle_that_its_safety_field_stops_uses_no_more_than_one_at_rest():
     run.advance(6)  # later, it backs out
     assert 'safety field' in run.fleet.why('r1')
     assert before - run.fleet.world.battery[0] == pytest.approx(6 / 1800 * REST_SHARE, rel=0.05)
+
+
+@pytest.mark.parametrize('battery, parks', [(0.06, False), (0.25, True)])
+def test_a_low_robot_that_is_cut_off_from_its_charger_parks_only_if_it_can_afford_to(battery,
+                                                                                     parks):
+    run = Run(load_scenario({
+        'site': CORRIDOR, 'step_s': 0.1, 'coordinators': 1, 'robot': {'battery_drive_h': 0.1},
+        'coordinator': {'park_after_s': 5}, 'robots': {'r1': {'at': 'n2', 'battery': battery}},
+        'events': [{'at_s': 0, 'block': 'n2-n3'}]}))
+    run.advance(25)
+    assert run.fleet.nearest_place('r1') == ('park' if parks else 'n2')

@@ -106,7 +106,10 @@ class Forecast:
 
     def affords_detour(self, robot: str, node: int) -> bool:
         """Return whether a robot has the charge to wait for a charger at another node."""
-        extra = self._trip(robot, (node,)) - self.to_charger(robot)
+        if self.chargers_of(robot):
+            extra = self._trip(robot, (node,)) - self.to_charger(robot)
+        else:  # it is cut off from them, and may have to come all the way back
+            extra = 2.0 * self.view.trip_s(robot, (node,)) * self.view.consumption(robot).route
         return bool(extra <= _DETOUR_SHARE * self.view.battery(robot))
 
     def making_way(self, robot: str) -> float:

@@ -50,11 +50,12 @@ class Rest(Phase):
         robots, leaving = self._to_park(round_, places, early)
         places.update(self._returns(robots, {*leaving, *plan.busy, *plan.waiting}, places))
         robots = [robot for robot in robots if robot.name not in places]
+        low = {*plan.waiting, *plan.cut_off}
         latest = self.state.ended.newest() if view.config.park_near_demand else ()
         places.update(parking.places_to_park(
             view, robots, leaving, latest, plan.spare, round_.load, self.fleet.plugins,
             places.values(), lambda name, node: (
-                name in plan.waiting and not self.fleet.forecast.affords_detour(name, node)
+                name in low and not self.fleet.forecast.affords_detour(name, node)
                 or round_.trips.should_stay(name, node))))
         for name in [name for name in leaving if name not in places][:AT_ONCE]:
             with WorkingOn(name):
