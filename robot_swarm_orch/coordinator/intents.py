@@ -39,7 +39,7 @@ class Intent:
 
     Written by dispatch: `node` of its place; whether it `is_sent` there now, and `is_urgent` on
     that drive; whether it `must_charge`; `stays_below`, the charge below which it is not moved
-    off; `charge_rate`, per second.
+    off; `charge_rate`, per second; `came_with`, its charge when it last came to its place.
     Written by traffic control: `stage`; `left_with`, its charge when it began to make way;
     `lost`, how much of that it has used before it was back. Both can span several absences.
     """
@@ -53,6 +53,7 @@ class Intent:
     stage: Stage = Stage.SETTLED
     left_with: float = 0.0
     lost: float = 0.0
+    came_with: float = 1.0
 
     @property
     def must_regain(self) -> bool:

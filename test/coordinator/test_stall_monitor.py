@@ -34,6 +34,7 @@ class Ring:
         self.state = SimpleNamespace(robots={}, live={})
         self.reports = SimpleNamespace(report_of=self._report)
         self.traffic = SimpleNamespace(is_paused=lambda _: False, obstacle=self.obstacles.get,
+                                       is_pinned=lambda *_: False,
                                        waits=SimpleNamespace(waits_for=self._waits_for))
         self.planner = Planner(self.site, RobotConfig())
         self.monitor = StallMonitor(self, self.planner)

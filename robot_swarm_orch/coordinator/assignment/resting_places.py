@@ -44,10 +44,10 @@ def update_intents(forecast: Forecast, plan: ChargingPlan) -> None:
         if intent.must_charge or intent.is_urgent or not is_dense:
             view.intents[number] = intent
     if not state.alarms:
-        _protect(forecast, charging)
+        _protect(forecast, charging, bool(plan.waiting))
 
 
-def _protect(forecast: Forecast, charging: Mapping[str, Intent]) -> None:
+def _protect(forecast: Forecast, charging: Mapping[str, Intent], has_queue: bool) -> None:
     """Keep robots on working chargers, unless an emptier robot may be waiting to get past."""
     view = forecast.view
     emptiest = min((name for name, intent in charging.items()
@@ -58,6 +58,11 @@ def _protect(forecast: Forecast, charging: Mapping[str, Intent]) -> None:
         intent.stays_below = _stays_below(forecast, name, intent)
         intent.charge_rate, battery = forecast.charge_rate(name), view.battery(name)
         intent.is_urgent = battery < min(intent.stays_below, view.config.charge_below)
+        is_there = view.node(name) == intent.node
+        intent.came_with = min(intent.came_with, battery) if is_there else battery
+        if has_queue:  # shorter turns would leave the charger unused most of the time
+            intent.stays_below = max(intent.stays_below, min(
+                intent.came_with + forecast.useful_gain(name), view.config.charge_enough))
         if forecast.health.is_failing(name) or emptiest and view.battery(emptiest) < min(
                 battery, intent.stay_s(battery) * view.consumption(emptiest).rest / _TO_SPARE):
             intent.stays_below = 0.0

@@ -17,7 +17,7 @@ from robot_swarm_orch.routing.deadlock_solver import Problem
 from robot_swarm_orch.routing.move_graph import Lane, MoveGraph
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.site import PlaceKind
-from robot_swarm_orch.types import Nodes, Reason
+from robot_swarm_orch.types import Nodes, Reason, Report
 
 _SILENT_S = 3.0
 """A robot whose last report is older than this is not asked to move [s]."""
@@ -115,6 +115,10 @@ class Situation:
         return request is not None and (request.report.battery < self._urgent_below or (
             intent is not None and intent.is_urgent)) and self.goes_to_charge(robot)
 
+    def is_pinned(self, robot: int, report: Report) -> bool:
+        """Return whether a robot has to gain charge before it can make way."""
+        return robot in self.intents and self.intents[robot].pins(report)
+
     def closed_nodes(self) -> Set[int]:
         """Return the nodes that are closed to every robot."""
         return {*self._restrictions.closed_nodes(), *self._restrictions.paused_nodes(),
@@ -173,8 +177,9 @@ class Situation:
         """Return where the robots are that can be moved; one that arrives for work cannot."""
         robots = {}
         for robot, request in self._requests.items():
-            if robot in busy or not self.can_drive(now_s, robot) or (
-                    request.end == request.goal and request.report.order_id and robot != first):
+            will_work = request.end == request.goal and (
+                request.report.order_id or self.is_pinned(robot, request.report))
+            if robot in busy or not self.can_drive(now_s, robot) or will_work and robot != first:
                 continue
             node = self.position(robot)
             if self.keeper.owner.get(node) == robot:  # a next holder does not have it yet

@@ -350,7 +350,7 @@ class Traffic:
 
     def is_pinned(self, robot: int, report: Report) -> bool:
         """Return whether a robot has to gain charge before it can make way."""
-        return robot in self.intents and self.intents[robot].pins(report)
+        return self._situation.is_pinned(robot, report)
 
     def obstacle(self, robot: int) -> Optional[Obstacle]:
         """Return why the last decision withheld a node from a robot; None if it did not."""

@@ -22,6 +22,7 @@ from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.assignment.availability import SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
+from robot_swarm_orch.coordinator.intents import Stage
 from robot_swarm_orch.types import OrderKind
 
 AT_ONCE = 4
@@ -309,7 +310,7 @@ class _Round:
         others = {charger: holder for charger, holder in self._holders.items() if holder != robot}
         charger = forecast.best(robot, [
             charger for charger, holder in others.items()
-            if (holder not in self._plan.busy or self._yields_return(holder, robot))
+            if (holder not in self._plan.busy or self._yields_return(holder, robot, is_endangered))
             and not (forecast.health.is_failing(holder) and forecast.health.has_failed(
                 charger, robot))])
         if not charger and is_endangered and (others or self._charging_by_order):
@@ -322,11 +323,14 @@ class _Round:
             self._vacate(charger, others[charger], robot)
         return bool(charger)
 
-    def _yields_return(self, holder: str, robot: str) -> bool:
+    def _yields_return(self, holder: str, robot: str, is_endangered: bool) -> bool:
         """Return whether a robot that has made way leaves its charger to a much emptier one."""
-        battery = self._view.battery
-        return self._view.may_return(holder) and battery(holder) >= max(
-            self._config.charge_below, battery(robot) + _USUAL_LEAD)
+        view, intent = self._view, self._view.intent(holder)
+        if intent is None or view.battery(holder) < view.battery(robot) + _USUAL_LEAD:
+            return False
+        if is_endangered:  # the charger is unused anyway, so no turn is cut short
+            return intent.stage is not Stage.SETTLED and view.node(holder) != intent.node
+        return view.may_return(holder) and view.battery(holder) >= self._config.charge_below
 
     def _is_about_to_leave(self, holder: str) -> bool:
         """Return whether a robot has enough sooner than it could come back for a second turn."""
