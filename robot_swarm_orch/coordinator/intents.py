@@ -16,6 +16,7 @@ is not at its place to be making way.
 
 from dataclasses import dataclass
 from enum import auto, Enum
+from math import inf
 from typing import Dict
 
 from robot_swarm_orch.types import Report
@@ -39,7 +40,7 @@ class Intent:
 
     Written by dispatch: `node` of its place; whether it `is_sent` there now, and `is_urgent` on
     that drive; whether it `must_charge`; `stays_below`, the charge below which it is not moved
-    off; `charge_rate`, per second; `came_with`, its charge when it last came to its place.
+    off; `charge_rate`, per second; `came_s` and `came_with`, when and with what charge it came.
     Written by traffic control: `stage`; `left_with`, its charge when it began to make way;
     `lost`, how much of that it has used before it was back. Both can span several absences.
     """
@@ -53,12 +54,18 @@ class Intent:
     stage: Stage = Stage.SETTLED
     left_with: float = 0.0
     lost: float = 0.0
+    came_s: float = inf
     came_with: float = 1.0
 
     @property
     def must_regain(self) -> bool:
         """Return whether making way has cost the robot so much that others have to wait."""
         return self.lost > _SMALL_LOSS
+
+    def note_position(self, now_s: float, battery: float, is_there: bool) -> None:
+        """Follow the robot to its place; it drains a little after it has reserved that."""
+        self.came_s = min(now_s, self.came_s) if is_there else now_s
+        self.came_with = min(battery, self.came_with) if is_there else battery
 
     def note_departure(self, battery: float) -> None:
         """Begin an absence; a small loss from earlier ones is carried over."""

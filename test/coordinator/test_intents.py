@@ -68,6 +68,18 @@ def test_it_makes_way_if_an_emptier_robot_cannot_afford_the_wait(other, stays):
     assert is_pinned(view) == stays
 
 
+@pytest.mark.parametrize('waiting, after_s, battery, stays', [
+    (['r1'], 10.0, 0.4, True), ([], 10.0, 0.4, False), (['r1'], 10.0, 0.45, False),
+    (['r1'], 61.0, 0.4, False)], ids=['queue', 'no queue', 'has gained', 'reading is flat'])
+def test_a_turn_at_a_busy_charger_is_not_cut_short(waiting, after_s, battery, stays):
+    view, plan = View(SITE, [THERE, AWAY], [0.4, 0.25]), ChargingPlan(waiting=waiting)
+    updated(view, plan)
+    view.now_s += after_s
+    view.put(0, THERE, battery)
+    updated(view, plan)
+    assert view.intent('r0').pins(view.report('r0')) == stays
+
+
 def test_it_makes_way_on_a_charger_that_has_failed():
     view = View(SITE, [THERE], [0.05])
     for now_s, battery in enumerate((0.09, 0.05)):

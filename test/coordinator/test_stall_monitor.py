@@ -109,6 +109,14 @@ def test_a_brief_fault_of_a_waiting_robot_is_no_stall(fault_s, causes):
     assert [stall.cause for stall in ring.run(fault_s)] == causes
 
 
+def test_a_very_low_robot_is_stalled_on_the_last_lane_to_its_charger():
+    ring = Ring()
+    ring.add([1], 2)
+    healthy, ring.traffic.is_pinned = ring.reports.report_of, lambda *_: True
+    ring.reports.report_of = lambda number: replace(healthy(number), safety=Reason.LEASE)
+    assert [stall.cause for stall in ring.run(FLOOR_S + 5.0)] == ['fault']
+
+
 def test_a_long_detour_is_no_stall():
     ring = Ring()
     ring.add([3, 4, 5, *range(4, 7 - COUNT, -1)], 8)

@@ -19,6 +19,9 @@ from robot_swarm_orch.site import PlaceKind
 _TO_SPARE = 0.1
 """Waiting for another robot to charge may cost an emptier one this share of what it has."""
 
+_TURN_MAX_S = 60.0
+"""A turn ends after this long, also if the battery's reading has not risen [s]."""
+
 
 def update_intents(forecast: Forecast, plan: ChargingPlan) -> None:
     """Bring the intents in line with the state, and with the last plan for charging."""
@@ -55,17 +58,31 @@ def _protect(forecast: Forecast, charging: Mapping[str, Intent], has_queue: bool
                     and view.is_working(name) and _is_very_low(forecast, name)),
                    key=view.battery, default='')
     for name, intent in charging.items():
-        intent.stays_below = _stays_below(forecast, name, intent)
+        least = _stays_below(forecast, name, intent)
         intent.charge_rate, battery = forecast.charge_rate(name), view.battery(name)
-        intent.is_urgent = battery < min(intent.stays_below, view.config.charge_below)
-        is_there = view.node(name) == intent.node
-        intent.came_with = min(intent.came_with, battery) if is_there else battery
-        if has_queue:  # shorter turns would leave the charger unused most of the time
-            intent.stays_below = max(intent.stays_below, min(
-                intent.came_with + forecast.useful_gain(name), view.config.charge_enough))
-        if forecast.health.is_failing(name) or emptiest and view.battery(emptiest) < min(
-                battery, intent.stay_s(battery) * view.consumption(emptiest).rest / _TO_SPARE):
-            intent.stays_below = 0.0
+        intent.is_urgent = battery < min(least, view.config.charge_below)
+        intent.note_position(view.now_s, battery, view.node(name) == intent.node)
+        turn = _end_of_turn(forecast, name, intent) if has_queue else 0.0
+        for level in (max(least, turn), least, 0.0):
+            intent.stays_below = level
+            if not (forecast.health.is_failing(name) or emptiest and _is_too_long(
+                    forecast, intent.stay_s(battery), battery, emptiest)):
+                break
+
+
+def _is_too_long(forecast: Forecast, stay_s: float, battery: float, other: str) -> bool:
+    """Return whether another robot is emptier than one with some charge, and cannot wait."""
+    view = forecast.view
+    return bool(view.battery(other) < min(
+        battery, stay_s * view.consumption(other).rest / _TO_SPARE))
+
+
+def _end_of_turn(forecast: Forecast, name: str, intent: Intent) -> float:
+    """Return the charge after a turn; shorter ones would leave a busy charger mostly unused."""
+    if forecast.view.now_s - intent.came_s > _TURN_MAX_S:
+        return 0.0
+    return float(min(intent.came_with + forecast.useful_gain(name),
+                     forecast.view.config.charge_enough))
 
 
 def _place_of(forecast: Forecast, name: str, intent: Optional[Intent],

@@ -72,7 +72,8 @@ def blocker_of(now_s: float, fleet: Fleet, site: Site, number: int) -> Blocker:
         return Blocker(('fault', name))
     if order is not None and order.wait_ms:
         return Blocker(works=True, to_confirm=order.order_id)
-    if handover or report.safety == Reason.PAYLOAD or fleet.traffic.is_pinned(number, report):
+    must_charge = report.goal < 0 and fleet.traffic.is_pinned(number, report)
+    if handover or report.safety == Reason.PAYLOAD or must_charge:
         return Blocker(works=True)
     if 'no_way' in report.errors:
         return Blocker(('closed', node_name(site, report.goal)))
