@@ -89,6 +89,13 @@ def test_a_false_statement_excuses_only_what_it_is_about(hall, lie, loads):
     assert len(hall.found) == 2
 
 
+@pytest.mark.parametrize('label, is_true', [('P', True), ('X', False)])
+def test_a_pick_has_happened_only_if_the_pallet_came_from_its_slot(hall, label, is_true):
+    hall.record(STOCK, Step.PICK, 'a')
+    hall.move(label, 'r')
+    assert hall.checker.is_true(Settled('r', True), hall.checker.records) == is_true
+
+
 def test_a_true_correction_that_is_ignored_is_found(hall):
     hall.move('P', None)
     hall.record(STOCK, cause=SlotStated('a', False))

@@ -31,6 +31,7 @@ class StockChecker(Checker):
         self.excuses.add(self.records, *map(Spot, pallets.stock))
         self._handled: Dict[str, Pallet] = {}  # order -> the pallet of its present transport
         self._unloaded: Dict[str, Move] = {}   # robot -> how it lost the pallet of its transport
+        self._loaded_at: Dict[str, str] = {}   # robot -> where its pallet came from, '' if unknown
         self._misled: Set[str] = set()         # robots that cannot know that their pallet is wrong
         self._fenced: Set[str] = set()
         self._unreported: Counter[str] = Counter()
@@ -62,8 +63,10 @@ class StockChecker(Checker):
             self.excuses.add(self.records, source, target)
         if source is not None and source.is_robot:
             self._unloaded[source.name] = move
-        if target is not None and target.is_robot and target.name in self.records.jobs:
-            self._picked(target.name, self.records.jobs[target.name], move)
+        if target is not None and target.is_robot:
+            self._loaded_at[target.name] = source.name if source else ''
+            if target.name in self.records.jobs:
+                self._picked(target.name, self.records.jobs[target.name], move)
 
     def _report_lost(self) -> None:
         if self._unreported[self._last_failed] > 0:
@@ -180,8 +183,12 @@ class StockChecker(Checker):
     def is_true(self, said: Union[Stranded, Settled], records: Records) -> bool:
         """Return whether a statement about the load of a robot agrees with the floor."""
         job, is_loaded = records.jobs[said.robot], self._floor.on(said.robot) is not None
-        if isinstance(said, Settled) and (job.step is Step.PICK or not said.happened):
-            return is_loaded == (said.happened == (job.step is Step.PICK))
+        if isinstance(said, Settled) and job.step is Step.PICK and said.happened:
+            # A pallet that somebody has put on the robot is not the one from the slot.
+            return is_loaded and (job.place not in self._floor.slots
+                                  or self._loaded_at.get(said.robot) == job.place)
+        if isinstance(said, Settled) and not said.happened:
+            return is_loaded == (job.step is not Step.PICK)
         place = said.place if isinstance(said, Stranded) else job.place
         target, move = Spot(place) if place else None, self._unloaded.get(said.robot)
         if move is None:  # it was never lifted
