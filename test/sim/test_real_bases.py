@@ -7,7 +7,7 @@ from base_tours import SITE, tour
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.sim.hardware.base_profiles import PROFILES
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.verification.random_operator.setups import draw_setup
@@ -142,3 +142,11 @@ def test_the_random_operator_meets_real_bases_and_dense_lidars(tmp_path):
     lidars = [robot.get('lidars') for seed in range(12) for robot in with_surroundings(
         draw_setup(seed), (LIDARS,), tmp_path)['robots'].values()]
     assert ['os1_32 center'] in lidars and ['mid360 center'] in lidars
+
+
+def test_another_site_is_drawn_if_one_has_no_room_for_the_position_error_of_a_base(tmp_path):
+    def complete(scenario):
+        return with_surroundings(scenario, ('typical_base',), tmp_path)
+    with pytest.raises(SiteError, match='too close'):
+        load_scenario(complete(draw_setup(32184, True)))
+    assert load_scenario(draw_setup(32184, True, complete))

@@ -3,7 +3,7 @@
 """Draws the small site, the fleet and the settings on which the random operator works."""
 
 from random import Random
-from typing import List, Optional
+from typing import Callable, List, Optional
 
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.sim.scenarios import load_scenario
@@ -33,8 +33,13 @@ _COORDINATOR = {
     'queue_bound': (6, 12), 'schedule_robots_max': (0,), 'snapshot_entries': (10, 50)}
 
 
-def draw_setup(seed: int, storage: bool = False) -> Document:
-    """Return the scenario of a seed, as yet without events; storage: with a rack and lanes."""
+def draw_setup(seed: int, storage: bool = False,
+               complete: Optional[Callable[[Document], Document]] = None) -> Document:
+    """
+    Return the scenario of a seed, as yet without events; storage: with a rack and lanes.
+
+    complete: adds to a scenario. Another is drawn if that makes it invalid.
+    """
     for attempt in range(ATTEMPTS_MAX):
         rng = Random(f'operator setup {seed} {attempt}')
         robots = [f'{SMALL}1', 'r2', 'r3'][:rng.choice((1, 2, 2, 3, 3, 3, 3))]
@@ -47,6 +52,9 @@ def draw_setup(seed: int, storage: bool = False) -> Document:
             _allow_digging(rng, scenario)
         try:
             load_scenario(scenario)
+            if complete is not None:
+                scenario = complete(scenario)
+                load_scenario(scenario)
         except (ConfigError, SiteError):
             continue
         return scenario

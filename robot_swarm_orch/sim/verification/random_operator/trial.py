@@ -47,7 +47,8 @@ def record(seed: int, storage: bool = False, checks_stalls: bool = False,
 
     folder: gets the map of the walls, if those are among the surroundings.
     """
-    setup = with_surroundings(draw_setup(seed, storage), surroundings, folder, ordinary_day)
+    setup = draw_setup(seed, storage, lambda drawn: with_surroundings(
+        drawn, surroundings, folder, ordinary_day))
     work_s = setup['duration_s']
     if checks_stalls:
         setup.update(duration_s=work_s + ENDING_MAX_S + 2 * HANDS_OFF_MAX_S,
