@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds the reported obstacle that holds a robot up, and whether it needs a person."""
 
-from math import dist
+from math import dist, inf
 from typing import NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.coordinator.stalls.blockers import Fleet
@@ -18,6 +18,9 @@ _AHEAD_M = 3.0
 
 _JAM_M = 12.0
 """An obstacle this near can take the room that robots need to let each other pass."""
+
+_IN_VIEW_S = 15.0
+"""A robot keeps confirming what it stands before; an older report is not why it has stopped."""
 
 
 class HeldUp(NamedTuple):
@@ -44,8 +47,8 @@ class ObstacleWaits:
             return None
         report = None
         if kind == 'obstacle':
-            report = self._near(now_s, trip.node, _AHEAD_M)
-        elif kind == 'closed':
+            report = self._near(now_s, trip.node, _AHEAD_M, now_s - _IN_VIEW_S)
+        elif kind == 'closed' and not self._waits_for_paused_area(number):
             report = self._on_route(now_s, number, trip)
         elif kind is None:
             report = self._near(now_s, trip.node, _JAM_M) or self._on_route(now_s, number, trip)
@@ -59,11 +62,16 @@ class ObstacleWaits:
         """Return whether an obstacle may disturb the traffic at a node."""
         return self._near(now_s, node, _JAM_M) is not None
 
-    def _near(self, now_s: float, node: int, within_m: float) -> Optional[LaneReport]:
+    def _waits_for_paused_area(self, number: int) -> bool:
+        ahead = self._fleet.traffic.obstacle(number)
+        return ahead is not None and ahead.kind == 'paused'
+
+    def _near(self, now_s: float, node: int, within_m: float,
+              seen_since_s: float = -inf) -> Optional[LaneReport]:
         xy = self._site.xy
         found = [(min(dist(xy[node], xy[end]) for end in lane), lane)
                  for lane, report in self._board.reports(now_s).items()
-                 if report.lanes(self._site)]
+                 if report.last_seen_s >= seen_since_s and report.lanes(self._site)]
         distance_m, lane = min(found, default=(0.0, None))
         return self._board.report_on(now_s, lane) if lane and distance_m <= within_m else None
 

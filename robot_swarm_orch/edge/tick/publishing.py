@@ -8,7 +8,7 @@ from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.bids import Bid, CallForBids
-from robot_swarm_orch.domain.robot_reasons import SafetyDetail
+from robot_swarm_orch.domain.robot_reasons import BLIND, SafetyDetail
 from robot_swarm_orch.edge.bidding import bid_of
 from robot_swarm_orch.edge.control.late_commands import StoppingRoom
 from robot_swarm_orch.edge.ports import Inputs, Outputs
@@ -22,7 +22,7 @@ from robot_swarm_orch.types import (
 
 _SENSED = Reason.SCAN, Reason.DETECTION
 # These come and go while the reason stays, and ask for another remedy than an obstacle does.
-_OWN_CAUSES = SafetyDetail.SCAN_REMEMBERED, SafetyDetail.SCAN_UNCHECKED
+_OWN_CAUSES = (*BLIND, SafetyDetail.SCAN_REMEMBERED, SafetyDetail.SCAN_TOO_NARROW)
 
 
 class Publisher:

@@ -103,6 +103,33 @@ def test_an_obstacle_that_only_keeps_an_order_waiting_raises_an_alert_until_it_i
     assert not alerts_at(CONFIRM_S + 24.0)
 
 
+def test_an_obstacle_behind_a_paused_area_does_not_excuse_the_wait_for_that_area():
+    run = Run(load_scenario({
+        'site': {**SITE, 'areas': {'far': {'nodes': ['n3']}}}, 'step_s': 0.1,
+        'robots': {'r1': {'at': 'P1'}}, 'orders': [{'kind': 'go', 'drop': 'A', 'at_s': 1}],
+        'events': [{'at_s': 2, 'send': {'pause': {'area': 'far'}}}]}))
+    for name in run.fleet.hosts:
+        run.fleet.delivery.deliver(name, 'news', news_of(0.0, 'gone', 1, {(4, 5): (SOMETHING, 0)}))
+    run.advance(FLOOR_S + 20.0)
+    (stall,) = run.fleet.leading_replica().stalls()
+    assert (stall.robots, stall.cause) == (('r1',), 'closed')
+
+
+def test_a_robot_that_goes_blind_before_an_obstacle_says_so_and_is_reported_soon():
+    """A large obstacle vanishes with nothing in range behind it, which looks like a cover."""
+    run = Run(load_scenario({
+        'site': {**SITE, 'racks': [[-3, -2.2, 6, -1.8], [-3, 4, 6, 4.4]]}, 'step_s': 0.1,
+        'robots': {'r1': {'at': 'P1', 'lidars': ['urg04 center', 'urg04 rear']}},
+        'orders': [{'kind': 'go', 'drop': 'A'}]}))
+    fleet = run.fleet
+    fleet.world.obstacles = (Obstacle(6.4, 0.0, 0.8, 'box', 0.0, 12.0),)
+    run.advance(11.5)
+    assert 'remove the obstacle' in fleet.why('r1')
+    run.advance(2 * FLOOR_S)
+    assert 'clean the lidar' in fleet.why('r1')
+    assert [stall.robots for stall in fleet.leading_replica().stalls()] == [('r1',)]
+
+
 def trip_along(site, nodes):
     def report(node):
         return SimpleNamespace(goal=6, pose=Pose(*site.xy[node], 0.0), speed_mps=1.0)
