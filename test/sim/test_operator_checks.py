@@ -188,6 +188,9 @@ GRANT = ev.AuthorityChanged(((0, SEQ, (1, 2), (2,)),))
     ((ev.PauseSet('a'), ev.PauseSet('a', is_paused=False)), GRANT, ''),
     ((ev.DrainSet('a'),), ev.TaskAssigned('o', 'a'), 'assigns o to a, which is drained'),
     ((ev.DrainSet('a'),), ev.TaskAssigned('o', 'b'), ''),
+    ((ev.DrainSet('a'), ev.Retired('a')), ev.TaskAssigned('o', 'a'), ''),
+    ((ev.DrainSet('a'), ev.Retired('b')), ev.TaskAssigned('o', 'a'), 'which is drained'),
+    ((ev.PauseSet('a'), ev.Retired('a')), GRANT, ''),
 ])
 def test_a_pause_or_drain_that_is_ignored_is_found(before, event, finding):
     checker = RestrictionChecker()

@@ -35,6 +35,9 @@ class RestrictionChecker(Checker):
                 (self._paused.add if event.is_paused else self._paused.discard)(event.robot)
             elif kind == 'DrainSet':
                 (self._drained.add if event.is_drained else self._drained.discard)(event.robot)
+            elif kind == 'Retired':  # its ID may be enrolled again, for a new robot
+                self._paused.discard(event.robot)
+                self._drained.discard(event.robot)
             elif kind == 'TaskAssigned' and event.robot in drained & self._drained:
                 self.violations.append(f'entry {index} assigns {event.order_id} to {event.robot}, '
                                        'which is drained')

@@ -10,11 +10,14 @@ from robot_swarm_orch.coordinator.state.lane_stock import is_enclosed, occupied
 from robot_swarm_orch.domain import recovery
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.recovery import Incident, PlanRecovery
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
+from robot_swarm_orch.types import Safety
 from robot_swarm_orch.util.documents import Document
 
 _ROUNDS_TO_RETURN = 4  # a robot that still needs recovery after so many rounds is taken away
+_RESTART_S = 1.0
 
 
 class CleanUp:
@@ -34,6 +37,9 @@ class CleanUp:
                 yield from ({'release': name}, {'reconnect': name})
                 if robot.agent is None:
                     yield {'restart': name}
+                elif self._fleet.world.day is not None and _is_blind(robot.agent.safety):
+                    # Visitors vanish when the day ends, which a robot takes for a covered lidar.
+                    yield {'kill': name, 'for_s': _RESTART_S}
         yield from ({'send': command} for command in _reopenings(leader))
         for name, order in leader.state.live.items():
             if wait := wait_in(leader.state.status_of(order, leader.term).reason):
@@ -61,6 +67,11 @@ class CleanUp:
             if incident.load_choices:
                 answers['load_is'] = recovery.GONE if incident.load_id else recovery.DONE
             yield {'send': {'recover': {'robot': name, **answers}}}
+
+
+def _is_blind(safety: Safety) -> bool:
+    return (safety.speed_limit_mps == 0.0
+            and SafetyDetail.read(safety.detail).code is SafetyDetail.SCAN_BLIND)
 
 
 def _reopenings(leader: Replica) -> Iterator[Document]:
