@@ -59,6 +59,19 @@ def test_only_the_forks_of_an_empty_robot_may_enter_a_known_pallet(
     assert checker.violations == ['0.00 s: r1 runs into P at Y'] * touches
 
 
+@pytest.mark.parametrize('aside_m, touches', [(0.32, False), (0.5, True)])
+def test_in_a_bend_a_robot_within_its_pose_error_is_still_on_its_way_in(aside_m, touches):
+    site = load_site({**DRAWN, 'pose_error_m': 0.4, 'footprint_radius_m': 0.5,
+                      'nodes': {**DRAWN['nodes'], 'z': [4, 2]}})
+    world = World(site, [('r1', 0)], RobotConfig(), 0, pallets=PalletOptions({'Y': 'P'}))
+    checker = PalletContactChecker(world, world.pallets, lambda _: True, lambda _: ())
+    checker.sent('r1', site.places['Y'].node)
+    for x_m in np.linspace(2, 3.9, 30):
+        world.put(0, Pose(x_m, aside_m, 0.0))
+        checker.feed()
+    assert bool(checker.violations) == touches
+
+
 def test_a_robot_may_set_a_pallet_down_where_it_stands():
     world = store()
     pallet = world.pallets.labeled('L')

@@ -27,6 +27,12 @@ _PALLET_M = (0.6 + 0.4j, 0.6 - 0.4j, -0.6 - 0.4j, -0.6 + 0.4j)
 _Pair = Tuple[str, str]  # robot and place
 
 
+def _distance_to_ray_m(point: complex, direction: complex) -> float:
+    """Return the distance of a point from a ray that starts at the origin."""
+    turned = point * abs(direction) / direction
+    return abs(turned.imag) if turned.real > 0.0 else abs(point)
+
+
 class PalletContactChecker(Checker):
     """A pallet that a person brings counts for a robot once the fleet could keep the two apart."""
 
@@ -112,7 +118,9 @@ class PalletContactChecker(Checker):
                 self._excused.add(pair)
                 self._put_into(lane, place, robot)
             self._on_place.add(pair)
-            is_beyond = self._came_from.setdefault(pair, side) != side and abs(offset) > _BEYOND_M
+            way_in = self._came_from.setdefault(pair, side)
+            is_beyond = (side != way_in and abs(offset) > _BEYOND_M and site.pose_error_m
+                         < _distance_to_ray_m(offset, complex(*site.xy[way_in]) - center))
             if is_beyond or self._pallets.on(robot) or (robot, node) not in self._goals:
                 yield robot
 
