@@ -42,4 +42,4 @@ def set_down(world: World, robot: str, node: int) -> None:
     x_m, y_m = site.xy[node].tolist()
     out_x, out_y = site.xy[site.successors[node][0]] - site.xy[node]
     yaw_rad = site.driving_of(robot).fixed_yaws.get(node, atan2(out_y, out_x))
-    world.put(world.index_of[robot], Pose(x_m, y_m, yaw_rad))
+    world.set_down(world.index_of[robot], Pose(x_m, y_m, yaw_rad))

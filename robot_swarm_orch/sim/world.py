@@ -548,6 +548,14 @@ class World:
         """Set a robot down elsewhere, at rest (a person pushed it; a test wants trouble)."""
         self.bodies.put(robot, pose)
 
+    def set_down(self, robot: int, pose: Pose) -> None:
+        """Set a robot down as a person does, for whom the visitors of the day make room."""
+        self.put(robot, pose)
+        if self.day is not None:
+            self.day.make_room(self._robot_zones(), robot)
+            self.obstacles = (*(thing for thing in self.obstacles if thing.visit is None),
+                              *self.day.obstacles)
+
     def ride(self, rides: Sequence[Tuple[int, float, float]]) -> None:
         """Set robots down where lifts have taken them, each given with how far in x and y [m]."""
         for robot, way_x_m, way_y_m in rides:

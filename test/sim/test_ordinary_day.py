@@ -25,6 +25,7 @@ from robot_swarm_orch.sim.sizing.study import make_study
 from robot_swarm_orch.sim.verification.trial import start_trial, Trial
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Pose
 
 LINE = {'name': 'line', 'nodes': {f'n{x}': [x, 0] for x in range(0, 21, 4)},
         'edges': [[f'n{x}', f'n{x + 4}'] for x in range(0, 20, 4)],
@@ -66,6 +67,15 @@ def test_nobody_walks_through_a_rack_or_a_wall():
     sides_m = [point.imag + side * one.radius_m for one in an_hour(plan)
                for point in one.arrival + one.departure for side in (-1, 1)]
     assert -1.5 < min(sides_m) < -1.2 and 1.0 < max(sides_m) < 1.2
+
+
+def test_a_visitor_makes_room_for_a_robot_that_is_set_down():
+    world = busy_world(1)
+    first, *others = next(now for _ in range(500)
+                          if len(now := world.step(0.2) or world.obstacles) > 2)
+    world.set_down(0, Pose(first.x_m, first.y_m, 0.0))
+    assert first not in world.obstacles and set(others) & set(world.obstacles)
+    assert first.visit not in {one.visit for now in history(world, 5) for one in now}
 
 
 @pytest.mark.tier('commit')

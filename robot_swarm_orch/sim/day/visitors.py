@@ -149,6 +149,12 @@ class OrdinaryDay:
         """Clear the floor for good."""
         self._visitors, self.obstacles, self._idle_until_s = [], (), inf
 
+    def make_room(self, zones: RobotZones, robot: int) -> None:
+        """Send those away who are in the zone of a robot that was just set down."""
+        self._visitors = [one for one in self._visitors if one.phase is Phase.EXPECTED
+                          or not zones.touched_by(one.at, one.visit.radius_m)[robot]]
+        self._update_obstacles()
+
     def step(self, now_s: float, dt: float, robot_zones: Callable[[], RobotZones]) -> None:
         """Move everybody on by `dt` seconds."""
         if now_s < self._idle_until_s:
@@ -160,9 +166,12 @@ class OrdinaryDay:
             if now_s >= visitor.until_s:
                 visitor.step(now_s, dt, zones, self.plan)
         self._visitors = [one for one in self._visitors if one.phase is not Phase.GONE]
+        self._update_obstacles()
+        self._idle_until_s = min([self._drawn_until_s, *(one.until_s for one in self._visitors)])
+
+    def _update_obstacles(self) -> None:
         self.obstacles = tuple(one.obstacle for one in self._visitors
                                if one.phase is not Phase.EXPECTED)
-        self._idle_until_s = min([self._drawn_until_s, *(one.until_s for one in self._visitors)])
 
     def _draw(self) -> None:
         """Add the next round, and drop those who have found no room for a whole round."""

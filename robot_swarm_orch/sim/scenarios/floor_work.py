@@ -104,7 +104,7 @@ class FloorWork:
         """Begin to drive a robot through some points; carry one that is off to the last."""
         if self._fleet.robots[robot].agent is None:
             index = self._world.index_of[robot]
-            self._world.put(index, Pose(*points[-1], float(self._world.yaw[index])))
+            self._world.set_down(index, Pose(*points[-1], float(self._world.yaw[index])))
         else:
             self._drives.setdefault(robot, []).extend(points)
 
