@@ -450,7 +450,7 @@ class LeaderOptions:
 
     robots: Count = _robots(1000)
     kills: Whole = option('--kills', 0, 'kill this many leaders instead of measuring the load')
-    duration_s: Seconds = option('--duration', 0.0, 'length of the recording that is replayed '
+    duration_s: Seconds = option('--duration', 0.0, 'how long the fleet works '
                                  '(default: 40; 10 with --kills)')
 
 

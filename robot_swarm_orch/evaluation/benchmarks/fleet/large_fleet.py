@@ -3,44 +3,39 @@
 """
 What a large fleet costs its leader over DDS, and how soon a killed leader is replaced.
 
-A fleet runs in virtual time first. Its robots' messages are then replayed at their own pace. For
-the CPU time they go to one coordinator, whose answers have a subscriber for each robot. For
-failovers they go to three; then all robots repeat their last reports while leaders are killed.
+Three coordinators lead the robots of `light_fleet.py`, which always have orders. Each robot has its
+own topics, as on a real site, but all share this process and its DDS participant.
 """
 
 from contextlib import closing
-from dataclasses import replace
-from functools import partial
-from itertools import count
 import json
 from math import sqrt
 from pathlib import Path
 import time
-from typing import Any, Callable, Iterable, Iterator, List, Optional, Tuple
+from typing import Any, Callable, List, Optional, Set, Tuple
 
-from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.evaluation.benchmarks.catalog import LeaderOptions
-from robot_swarm_orch.evaluation.benchmarks.fleet.rig import Rig, START_S
-from robot_swarm_orch.evaluation.benchmarks.harness import family_mib, tell, timed, wait_until
-from robot_swarm_orch.evaluation.benchmarks.subjects import BenchFailed
+from robot_swarm_orch.evaluation.benchmarks.figures import above
+from robot_swarm_orch.evaluation.benchmarks.fleet.rig import Rig
+from robot_swarm_orch.evaluation.benchmarks.harness import (
+    family_cpu_s, family_mib, quiet_collector, resident_mib, tell, timed)
+from robot_swarm_orch.evaluation.benchmarks.services.light_fleet import LightFleet, STEP_S
+from robot_swarm_orch.evaluation.demo.orders import OrderDesk
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.raft import FileStore
-from robot_swarm_orch.sim.engine.options import FleetOptions
-from robot_swarm_orch.sim.scenarios.measuring import measured_run
-from robot_swarm_orch.site import load_site, read_site, Site
-from robot_swarm_orch.types import Lease
+from robot_swarm_orch.sim.orders import OrderStream
+from robot_swarm_orch.site import read_site, Site
+from robot_swarm_orch.types import Command, Grant, Lease
 from robot_swarm_orch.util.documents import Document
 
-REPORT_S, BACK_S, PATIENCE_S = 0.2, 15.0, 45.0
-_DISCOVERY_S = 0.03  # for each robot's subscribers
-# The leader's method -> the topic, and the method of `Wire` that writes to it.
-_INPUTS = {'hear_report': (topics.ROBOT_REPORT, 'write_report'),
-           'hear_ack': (topics.COMMAND_ACK, 'write_ack'), 'submit': (topics.ORDER, 'write_order')}
-_Message = Tuple[float, str, Any]  # the pause before it [s], the leader's method, its argument
+BACK_S, PATIENCE_S = 15.0, 45.0
+_SAMPLES = 10  # of the leader's memory
 
 
 def warehouse_for(robots: int, path: Path) -> str:
@@ -53,101 +48,133 @@ def warehouse_for(robots: int, path: Path) -> str:
     return str(path)
 
 
-def record(site_file: str, robots: int, span_s: float) -> List[_Message]:
-    """Return all that a coordinator receives from a working fleet."""
-    run = measured_run(load_site(site_file), robots, 1, FleetOptions(
-        coordinator=CoordinatorConfig(voters=('c1',))))
-    cluster = run.fleet
-    leader, messages = cluster.replicas['c1'], []
+class FleetOnDds(Connection):
+    """Connects a light fleet, and a client that keeps it supplied with orders."""
 
-    def note(kind: str, receive: Callable[..., None], _: float, value: object) -> None:
-        messages.append((cluster.now_s, kind, value))
-        receive(cluster.now_s, value)
-    for kind in _INPUTS:
-        setattr(leader, kind, partial(note, kind, getattr(leader, kind)))
-    run.every(5.0, lambda: tell(f'{cluster.now_s:.0f} of {span_s:.0f} s in virtual time'))
-    run.advance(span_s)
-    return [(one[0] - before[0], *one[1:])
-            for before, one in zip(messages[:1] + messages, messages)]
+    def __init__(self, site: Site, robots: int):
+        """Join ROS."""
+        super().__init__(Wire(site.name, site.node_count), 'swarm_bench',
+                         make_clock=lambda *_: None)
+        self.robots, self.desk = LightFleet(site, robots), OrderDesk(OrderStream(site, 1, robots))
+        self.lease = Lease(0, '', 0, 0.0, ())
+        self.sends_orders = False
+        self.reports = 0
+        self.answered: Set[Tuple[str, type]] = set()  # the robots' inboxes that have had mail
+        self.late_s = 0.0  # by how much this process has fallen behind, in total
+        node, endpoints = self.node, self.endpoints
+        self._outlets = {topic: endpoints.outlet(node, topic) for topic in (
+            topics.ROBOT_REPORT, topics.COMMAND_ACK, topics.BID, topics.ORDER)}
+        self._inboxes = {topic: endpoints.inbox(node, topic) for topic in (
+            topics.LEASE, topics.FLEET_STATUS, topics.CALL_FOR_BIDS, topics.TASK_STATUS)}
+        self._own_inboxes = {name: (endpoints.inbox(node, topics.AUTHORITY, robot=name),
+                                    endpoints.inbox(node, topics.COMMAND, robot=name))
+                             for name in self.robots.world.robots}
+        self._ready = ReadySubscriptions(
+            node.context, (one for both in self._own_inboxes.values() for one in both))
+        quiet_collector()
+        self._due_s = time.monotonic()
 
+    def step(self) -> None:
+        """Wait for the next step, and take it."""
+        ahead_s = self._due_s - time.monotonic()
+        time.sleep(max(0.0, ahead_s))
+        lost_s = max(0.0, -ahead_s - STEP_S)
+        self.late_s += lost_s
+        self._due_s += STEP_S + lost_s
+        self._receive()
+        now_s = time.monotonic()
+        published = self.robots.step(now_s, self._mail)
+        self.wire.set_time(time.time_ns())
+        for outputs in published:
+            self._publish(outputs)
+        if self.sends_orders:
+            self.desk.refill(now_s)
+            for order in self.desk.due(now_s):
+                self._outlets[topics.ORDER].send(self.wire.write_order(order))
 
-class Replay(Connection):
-    """Sends a fleet's messages, and receives leases."""
+    def _receive(self) -> None:
+        wire, inboxes = self.wire, self._inboxes
+        self._ready.look()
+        lease: Optional[Lease] = wire.hear_newest(wire.read_lease, inboxes[topics.LEASE])
+        if lease is not None and lease.term >= self.lease.term:
+            self.lease = lease
+        self.robots.hear(lease, wire.hear_newest(wire.read_view, inboxes[topics.FLEET_STATUS]),
+                         wire.hear_newest(wire.read_call, inboxes[topics.CALL_FOR_BIDS]))
+        for status in wire.hear_all(wire.read_status, inboxes[topics.TASK_STATUS].all()):
+            self.desk.hear(time.monotonic(), status)
 
-    def __init__(self, site: Site):
-        """Join ROS, and wait for a leader."""
-        super().__init__(Wire(site.name), 'swarm_bench', make_clock=lambda *_: None)
-        self._outlets = {kind: (self.endpoints.outlet(self.node, topic), getattr(self.wire, write))
-                         for kind, (topic, write) in _INPUTS.items()}
-        self._leases = self.endpoints.inbox(self.node, topics.LEASE)
-        wait_until(self._receive, START_S, 'there was no leader')
+    def _mail(self, robot: str) -> Tuple[Tuple[Grant, ...], Tuple[Command, ...]]:
+        wire, (grants, commands) = self.wire, self._own_inboxes[robot]
+        mail = (wire.hear_all(wire.read_grant_bytes, grants.all_raw()),
+                wire.hear_all(wire.read_command, commands.all()))
+        self.answered.update((robot, type(messages[0])) for messages in mail if messages)
+        return mail
 
-    def _receive(self) -> bool:
-        if (msg := self._leases.newest()) is not None:
-            self.lease: Lease = self.wire.read_lease(msg)
-        return msg is not None
-
-    def send(self, messages: Iterable[_Message], until: Optional[Callable[[], bool]] = None
-             ) -> float:
-        """Send messages, each after its pause, or until something holds; return the time then."""
-        due_s = began_s = time.monotonic()
-        for pause_s, kind, value in messages:
-            due_s += pause_s
-            if due_s > time.monotonic():
-                time.sleep(max(0.002, pause_s))
-            self.wire.set_time(time.time_ns())
-            outlet, write = self._outlets[kind]
-            outlet.send(write(value))
-            self._receive()
-            if until and until():
-                break
-            if until and time.monotonic() > began_s + PATIENCE_S:
-                raise BenchFailed(f'no leader served all robots within {PATIENCE_S:g} s')
-        return time.monotonic()
-
-
-def repeated(messages: Iterable[_Message]) -> Iterator[_Message]:
-    """Return the last report of each robot, again and again."""
-    reports = {one.robot: one for _, kind, one in messages if kind == 'hear_report'}
-    return ((REPORT_S / len(reports), 'hear_report', replace(report, seq=report.seq + more))
-            for more in count(1) for report in reports.values())
-
-
-def leader_load(rig: Rig, fleet: Replay, messages: List[_Message], robots: int) -> Document:
-    """Return what the second half of the messages costs the leader."""
-    inboxes = [fleet.endpoints.inbox(fleet.node, topic, robot=robot)
-               for robot, _ in rig.site.place_robots(robots)
-               for topic in (topics.AUTHORITY, topics.COMMAND)]
-    time.sleep(_DISCOVERY_S * robots)
-    # A robot whose few joining reports the leader missed would stay fenced, and cost little.
-    fleet.send(repeated(reversed(messages)), lambda: len(fleet.lease.heard) == robots)
-    began_s, cores = fleet.send(messages[:len(messages) // 2]), rig.meter()
-    counted = messages[len(messages) // 2:]
-    took_s = fleet.send(counted) - began_s
-    return {'messages_per_s': len(counted) / took_s, 'cores': cores()['coordinator_c1'],
-            'memory_mib': family_mib(rig.pid('coordinator_c1')),
-            'replay_late_s': max(0.0, took_s - sum(one[0] for one in counted)),
-            'subscribers': len(inboxes),
-            'answered': sum(inbox.newest() is not None for inbox in inboxes)}
+    def _publish(self, outputs: Outputs) -> None:
+        wire, outlets = self.wire, self._outlets
+        if outputs.report is not None:
+            outlets[topics.ROBOT_REPORT].send(wire.report_to_send(outputs.report))
+            self.reports += 1
+        if outputs.bid is not None:
+            outlets[topics.BID].send(wire.write_bid(outputs.bid))
+        for ack in outputs.acks:
+            outlets[topics.COMMAND_ACK].send(wire.write_ack(ack))
 
 
-def fail_over(rig: Rig, fleet: Replay, messages: List[_Message], options: LeaderOptions
-              ) -> Document:
+def _drive(rig: Rig, fleet: FleetOnDds, for_s: float) -> None:
+    end_s = time.monotonic() + for_s
+    while time.monotonic() < end_s:
+        fleet.step()
+    rig.check()
+
+
+def leader_load(rig: Rig, fleet: FleetOnDds, duration_s: float) -> Document:
+    """Return what a fleet that starts its work costs the leader."""
+    term, pid = fleet.lease.term, rig.pid(f'coordinator_{fleet.lease.leader_id}')
+    fleet.robots.lease_stops, fleet.reports, fleet.late_s = 0, 0, 0.0
+    began_s, cpu_s, cores = time.monotonic(), family_cpu_s(pid), rig.meter()
+    own_s = time.process_time()
+    memory_mib: List[float] = []
+    for sample in range(1, _SAMPLES + 1):
+        _drive(rig, fleet, duration_s / _SAMPLES)
+        memory_mib.append(family_mib(pid))
+        tell(f'{sample * duration_s / _SAMPLES:.0f} of {duration_s:g} s: '
+             f'{len(fleet.desk.done_s)} orders done, {fleet.robots.lease_stops} lease stops, '
+             f'term {fleet.lease.term}, {memory_mib[-1]:.0f} MiB')
+    took_s, elections = time.monotonic() - began_s, fleet.lease.term - term
+    return {'messages_per_s': fleet.reports / took_s,
+            'cores': (family_cpu_s(pid) - cpu_s) / took_s, 'cores_by_process': cores(),
+            'robots_cores': (time.process_time() - own_s) / took_s,
+            'memory_mib': memory_mib[-1], 'own_memory_mib': resident_mib(pid),
+            'memory_samples_mib': memory_mib,
+            'orders_per_hour': 3600.0 * len(fleet.desk.done_s) / took_s,
+            'elections': elections, 'lease_stops': fleet.robots.lease_stops,
+            'replay_late_s': fleet.late_s, 'subscribers': 2 * len(fleet.robots.agents),
+            'answered': len(fleet.answered),
+            'broken': [*above('elections', elections),
+                       *above('lease stops', fleet.robots.lease_stops)]}
+
+
+def fail_over(rig: Rig, fleet: FleetOnDds, kills: int) -> Document:
     """Return how long after each kill a first lease came, and one for all robots."""
     def serves_all() -> bool:
-        return len(fleet.lease.heard) == options.robots
-    fleet.send(repeated(reversed(messages)), serves_all)
-    fleet.send(messages)
-    again, first_s, all_s = repeated(messages), [], []
-    for _ in range(options.kills):
-        back_s = time.monotonic() + BACK_S
-        fleet.send(again, lambda: time.monotonic() > back_s and serves_all())
+        return len(fleet.lease.heard) == len(fleet.robots.agents)
+
+    def wait_for(holds: Callable[[], bool]) -> float:
+        rig.until(holds, 'no leader served all robots', PATIENCE_S, fleet.step)
+        return time.monotonic()
+    first_s, all_s, stops = [], [], []
+    for _ in range(kills):
+        _drive(rig, fleet, BACK_S)
+        wait_for(serves_all)
         name, term = f'coordinator_{fleet.lease.leader_id}', fleet.lease.term
-        killed_s = rig.kill(name)
-        first_s.append(fleet.send(again, lambda: fleet.lease.term > term) - killed_s)
-        all_s.append(fleet.send(again, serves_all) - killed_s)
+        fleet.robots.lease_stops, killed_s = 0, rig.kill(name)
+        first_s.append(wait_for(lambda: fleet.lease.term > term) - killed_s)
+        all_s.append(wait_for(serves_all) - killed_s)
+        _drive(rig, fleet, fleet.lease.duration_s)
+        stops.append(fleet.robots.lease_stops)
         rig.start(name)
-    return {'first_lease_s': first_s, 'all_leases_s': all_s}
+    return {'first_lease_s': first_s, 'all_leases_s': all_s, 'lease_stops': stops}
 
 
 def snapshot_pause_s(data_dir: Path) -> float:
@@ -161,14 +188,17 @@ def snapshot_pause_s(data_dir: Path) -> float:
 
 
 def build_report(options: LeaderOptions, folder: Path) -> Document:
-    """Record a fleet, and replay it."""
+    """Let the fleet join and work."""
     robots, site_file = options.robots, warehouse_for(options.robots, folder / 'site.yaml')
-    messages = record(site_file, robots, options.duration_s or (9.9 if options.kills else 40.0))
     settings = {'enrol_count': robots, **({'snapshot_entries': 50} if options.kills else {})}
-    with Rig(folder, coordinator=settings, site_file=site_file,
-             coordinators=('c1', 'c2', 'c3') if options.kills else ('c1',)) as rig, \
-            Replay(rig.site) as fleet:
+    with Rig(folder, coordinator=settings, site_file=site_file) as rig, \
+            FleetOnDds(rig.site, robots) as fleet:
+        rig.until(lambda: fleet.robots.have_leases(time.monotonic()), 'not all robots joined',
+                  step=fleet.step)
+        tell('all robots have joined')
+        fleet.sends_orders = True
         if not options.kills:
-            return leader_load(rig, fleet, messages, robots)
-        report = fail_over(rig, fleet, messages, options)
+            return leader_load(rig, fleet, options.duration_s or 40.0)
+        _drive(rig, fleet, options.duration_s or 10.0)
+        report = fail_over(rig, fleet, options.kills)
     return {**report, 'snapshot_pause_s': snapshot_pause_s(rig.run / 'data' / 'coordinator_c1')}
