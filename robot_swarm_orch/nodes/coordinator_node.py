@@ -37,6 +37,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401 - released name
     Cadence, TICKS_AT_ONCE)
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
+from robot_swarm_orch.nodes.coordinator.garbage_collector import GarbageCollector
 from robot_swarm_orch.nodes.coordinator.heartbeat_thread import HeartbeatThread
 from robot_swarm_orch.nodes.coordinator.internal_errors import InternalErrors
 from robot_swarm_orch.nodes.coordinator.load_service import LoadService
@@ -188,6 +189,7 @@ class CoordinatorNode(Host):
         self._has_begun = False
         self._read_s = self._read_due_s = self._discard_due_s = 0.0
         self._cadence = Cadence(config)
+        self._garbage = GarbageCollector()
         period_s = self._cadence.busy_period_s
         self._pace = Pace(period_s, self.metrics, 'consensus_', self.clock.now_s)
         # The first step replays the log; simulation time waits only for the steps after it.
@@ -355,6 +357,7 @@ class CoordinatorNode(Host):
                 self._contained('the stop record', None, self._standstills.step, now_s,
                                 self.clock.ros_ns() // 1_000_000)
                 self._records.note_fleet(len(self._replica.state.robots))
+                self._garbage.step(now_s)
                 self._has_begun = True
                 self.pulse.period_s = self._cadence.after_step(
                     now_s, self._is_elected, self._replica.hears_leader(now_s))
