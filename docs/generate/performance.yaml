@@ -7,11 +7,11 @@
 # long:   measured only when it is named.
 
 leader:
-  run: {a: swarm bench leader --robots 300 --duration 16}
+  run: {a: swarm bench leader --robots 300}
   text: |
-    A recording of 300 robots is replayed to one coordinator over DDS. At {a.messages_per_s} messages per second, the
-    leader uses {a.cores:.2f} core and {a.memory_mib} MiB. The recording covers the start of the fleet, and the replayed
-    robots do not react to the leader, so treat this as a lower bound.
+    Three coordinators lead 300 robots over DDS, which all begin to work at once. At {a.messages_per_s:,.0f} reports per
+    second, the leader uses {a.cores:.2f} core and {a.memory_mib} MiB. The robots are real agents in one process, which
+    tick at 5 Hz and have no lidar.
 
 leader-1000:
   long: true

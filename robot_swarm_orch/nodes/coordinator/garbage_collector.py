@@ -13,7 +13,7 @@ from math import inf
 import sys
 
 _PERIOD_S = 1.0
-_YOUNG_OBJECTS = 50_000     # about 10 ms to collect
+_YOUNG_OBJECTS = 50_000     # 10 to 50 ms to collect
 _GROWTH_BLOCKS = 5_000_000  # more than the leader of 1,000 robots needs, so it must be garbage
 _NEVER = 2**31 - 1
 

@@ -61,7 +61,6 @@ def test_a_function_runs_on_the_code_of_a_checkout(tmp_path):
 @pytest.mark.dds
 @pytest.mark.real_time
 @pytest.mark.parametrize('command, key', [
-    ('leader --robots 5 --duration 3', 'cores'),
     ('stop --robots 2 --trials 1 --busy 0', 'without'),
     ('gateway --duration 1 --rate 20 --webhooks 1', 'letters'),
     ('gateway-stop --phases idle --flood 1', 'worst_s'),
@@ -69,13 +68,25 @@ def test_a_function_runs_on_the_code_of_a_checkout(tmp_path):
     ('start --runs 1', 'ros2 run')])
 def test_with_processes(command, key, tmp_path):
     """Limits are judged, but not by this test."""
+    assert key in report_of(command, tmp_path)
+
+
+@pytest.mark.tier('rotation')
+@pytest.mark.dds
+@pytest.mark.real_time
+def test_the_robots_of_the_leader_benchmark_get_grants_and_commands(tmp_path):
+    report = report_of('leader --robots 5 --duration 10', tmp_path)
+    assert report['answered'] == report['subscribers'] == 10 and report['cores'] > 0.0
+
+
+def report_of(command, tmp_path):
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
     done = subprocess.run(
         [sys.executable, '-m', 'robot_swarm_orch.cli', 'bench', *command.split(), '--json',
          '--out', str(tmp_path), '--domain', str(free_domain())],
         capture_output=True, text=True, timeout=600)
     assert done.stdout, done.stderr
-    assert key in json.loads(done.stdout)
+    return json.loads(done.stdout)
 
 
 # Its new publishers use the topic of a subscriber that stops nothing, such as a recorder.
