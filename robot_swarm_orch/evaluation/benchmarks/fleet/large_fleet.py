@@ -3,8 +3,8 @@
 """
 What a large fleet costs its leader over DDS, and how soon a killed leader is replaced.
 
-Three coordinators lead the robots of `light_fleet.py`, which always have orders. Each robot has its
-own topics, as on a real site, but all share this process and its DDS participant.
+Three coordinators lead the robots of `light_fleet.py`, which always have orders. Each robot has
+its own topics, as on a real site, but all share this process and its DDS participant.
 """
 
 from contextlib import closing
