@@ -59,7 +59,7 @@ class Publisher:
             safety = replace(safety, detail=maneuver)
         code = SafetyDetail.read(safety.detail).code if safety.reason in _SENSED else None
         current = (safety.reason, safety.stopped, agent.latch.by, maneuver,
-                   code if code in _OWN_CAUSES else None)
+                   code.name if code and code in _OWN_CAUSES else None)
         if current == self._published_safety:
             return None
         self._published_safety = current
