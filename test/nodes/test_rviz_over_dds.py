@@ -157,7 +157,7 @@ def viewer(new_module_fleet):
     made.subscribe('joints', JointState, '/r002/joint_states', 1)
     made.subscribe('info', CameraInfo, '/r002/camera/camera_info', 10)
     expected = {*made.displays, 'joints', 'info'} - {'TF', 'Goal'}
-    made.until(lambda: expected <= made.received.keys()
+    made.until(lambda: expected <= made.received.keys() and 'r002' in made.watcher.reports
                and made.markers(DETAILS, 'reserved_area'), 'all displays have a message')
     made.click(15.5, -2.0, 'r002 to dock_1: (accepted|assigned)$')
     made.until(lambda: made.watcher.reports['r002'].safety == Reason.DETECTION
