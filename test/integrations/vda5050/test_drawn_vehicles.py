@@ -120,9 +120,10 @@ def test_a_pick_that_fails_without_a_reason_does_not_wait_for_the_next_periodic_
     assert loads.reading().reason == 'device_failed'
 
 
-def test_a_vehicle_that_rejects_a_pick_just_beside_its_node_is_driven_onto_it():
-    """It takes no allowed deviation, and a canceled order has left it 6 cm short of the rack."""
-    record = run_vehicle_seed(8103).record
+@pytest.mark.parametrize('seed', [9617, 10441])
+def test_a_vehicle_that_rejects_a_pick_just_beside_its_node_is_driven_onto_it(seed):
+    """It takes no allowed deviation. Without the drive onto the node, these seeds stall."""
+    record = run_vehicle_seed(seed).record
     assert not record.failure and 'start_node_out_of_range' in str(record.vehicles)
 
 
