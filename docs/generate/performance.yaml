@@ -15,12 +15,12 @@ leader:
 
 leader-1000:
   long: true
-  run: {a: swarm bench leader --duration 1500, b: swarm bench leader --kills 3}
+  run: {a: swarm bench leader --duration 600, b: swarm bench leader --kills 3}
   text: |
-    With 1,000 robots and {a.messages_per_s:,.0f} reports per second, the leader uses {a.cores:.2f} core. In 25 minutes
-    there were {a.elections} elections and {a.lease_stops} lease stops. Its memory was {a.memory_samples_mib.3:.0f} MiB
-    after 10 minutes, {a.memory_samples_mib.7:.0f} after 20 and {a.memory_mib:.0f} at the end. After three kills, a new
-    leader had renewed every lease within {b.all_leases_s}.
+    With 1,000 robots and {a.messages_per_s:,.0f} reports per second, the leader uses {a.cores:.2f} core. In ten minutes
+    there were {a.elections} elections and {a.lease_stops} lease stops, and its memory grew from
+    {a.memory_samples_mib.0:.0f} to {a.memory_mib:.0f} MiB. The robots' process fell behind by {a.replay_late_s:.0f} s
+    in total. After three kills, a new leader had renewed every lease within {b.all_leases_s}.
 
 demo:
   run: {a: swarm demo --robots 100 --duration 45}

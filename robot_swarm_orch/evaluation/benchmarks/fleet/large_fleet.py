@@ -11,6 +11,7 @@ from contextlib import closing
 import json
 from math import sqrt
 from pathlib import Path
+import sys
 import time
 from typing import Any, Callable, List, Optional, Set, Tuple
 
@@ -25,6 +26,7 @@ from robot_swarm_orch.evaluation.benchmarks.services.light_fleet import LightFle
 from robot_swarm_orch.evaluation.demo.orders import OrderDesk
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import Connection
+from robot_swarm_orch.nodes.coordinator.garbage_collector import GarbageCollector
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.operations.bringup import default_site_file
@@ -61,6 +63,7 @@ class FleetOnDds(Connection):
         self.reports = 0
         self.answered: Set[Tuple[str, type]] = set()  # the robots' inboxes that have had mail
         self.late_s = 0.0  # by how much this process has fallen behind, in total
+        self.latest_s = 0.0  # and in one step
         node, endpoints = self.node, self.endpoints
         self._outlets = {topic: endpoints.outlet(node, topic) for topic in (
             topics.ROBOT_REPORT, topics.COMMAND_ACK, topics.BID, topics.ORDER)}
@@ -72,6 +75,7 @@ class FleetOnDds(Connection):
         self._ready = ReadySubscriptions(
             node.context, (one for both in self._own_inboxes.values() for one in both))
         quiet_collector()
+        self._garbage = GarbageCollector(sys.maxsize)  # a long pause would end all leases at once
         self._due_s = time.monotonic()
 
     def step(self) -> None:
@@ -79,8 +83,9 @@ class FleetOnDds(Connection):
         ahead_s = self._due_s - time.monotonic()
         time.sleep(max(0.0, ahead_s))
         lost_s = max(0.0, -ahead_s - STEP_S)
-        self.late_s += lost_s
+        self.late_s, self.latest_s = self.late_s + lost_s, max(self.latest_s, lost_s)
         self._due_s += STEP_S + lost_s
+        self._garbage.step(time.monotonic())
         self._receive()
         now_s = time.monotonic()
         published = self.robots.step(now_s, self._mail)
@@ -131,7 +136,7 @@ def _drive(rig: Rig, fleet: FleetOnDds, for_s: float) -> None:
 def leader_load(rig: Rig, fleet: FleetOnDds, duration_s: float) -> Document:
     """Return what a fleet that starts its work costs the leader."""
     term, pid = fleet.lease.term, rig.pid(f'coordinator_{fleet.lease.leader_id}')
-    fleet.robots.lease_stops, fleet.reports, fleet.late_s = 0, 0, 0.0
+    fleet.robots.lease_stops, fleet.reports, fleet.late_s, fleet.latest_s = 0, 0, 0.0, 0.0
     began_s, cpu_s, cores = time.monotonic(), family_cpu_s(pid), rig.meter()
     own_s = time.process_time()
     memory_mib: List[float] = []
@@ -150,7 +155,7 @@ def leader_load(rig: Rig, fleet: FleetOnDds, duration_s: float) -> Document:
             'orders_per_hour': 3600.0 * len(fleet.desk.done_s) / took_s,
             'elections': elections, 'lease_stops': fleet.robots.lease_stops,
             'replay_late_s': fleet.late_s, 'subscribers': 2 * len(fleet.robots.agents),
-            'answered': len(fleet.answered),
+            'answered': len(fleet.answered), 'robots_pause_max_s': fleet.latest_s,
             'broken': [*above('elections', elections),
                        *above('lease stops', fleet.robots.lease_stops)]}
 
