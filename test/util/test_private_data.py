@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 from robot_swarm_orch.coordinator.event_log.chronicle_file import open_to_write
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
 from robot_swarm_orch.util.private_data import close_data_dir, is_shared
 
 
@@ -41,6 +40,8 @@ def test_a_folder_of_the_system_counts_as_shared():
 
 @pytest.mark.parametrize('is_readable', [False, True])
 def test_a_service_is_not_advised_a_mode_that_locks_it_out(tmp_path, monkeypatch, is_readable):
+    pytest.importorskip('fastapi', reason='fastapi is not installed')
+    from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
     path = tmp_path / 'webhooks.yaml'
     path.write_text('{}')
     path.chmod(0o644 if is_readable else 0o600)
