@@ -24,6 +24,7 @@ from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import Ba
 from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
 from robot_swarm_orch.coordinator.assignment.diversions import give_back_chargers
 from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_at
+from robot_swarm_orch.coordinator.assignment.pacing import round_period_s
 from robot_swarm_orch.coordinator.back_pressure import BackPressure
 from robot_swarm_orch.coordinator.buttons import Buttons
 from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
@@ -178,6 +179,8 @@ class Leader:
         self._observe('traffic_s', started)
         decided += self._watch_fire_panels(now_s)
         decided += self._evacuate(now_s)
+        self._allocation_round.period_s = round_period_s(self._parts.config.allocation_period_s,
+                                                         len(self.state.robots))
         if self._allocation_round.take(now_s):
             decided += self._allocate(now_s)
         self._observe('decide_s', started)

@@ -419,6 +419,7 @@ class Replica:
         """Fold one committed entry; the entry that opens an own term begins the leadership."""
         if self._witness is not None:
             self._witness(entry)
+        self._snapshots.note_entry(len(entry.data))
         if entry.kind == NORMAL:
             batch = unpack(entry.data)
             effects = self.state.apply(entry.index, batch)

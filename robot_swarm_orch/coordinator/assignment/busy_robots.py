@@ -33,7 +33,7 @@ _SOONEST_S = 0.1
 
 class _Prediction(NamedTuple):
     step: Tuple[str, int]  # order id and state
-    made_s: float
+    due_s: float       # when to predict again
     mark_s: float      # the time left when the robot last advanced, or more after a detour
     advanced_s: float
     robot: Optional[Candidate]
@@ -66,7 +66,7 @@ class BusyRobots:
             self._renew(_AT_ONCE)
 
     def _renew(self, most: int) -> None:
-        """Predict some robots anew: first those at a new step, then the oldest predictions."""
+        """Predict some robots anew: first those at a new step, then the longest overdue."""
         now_s, known = self._view.now_s, self._predictions
         orders = [order for order in map(self._state.live.__getitem__, sorted(self._state.engaged))
                   if order.state in _PREDICTABLE and self._view.gets_on(order.robot)]
@@ -75,8 +75,8 @@ class BusyRobots:
             last = known.get(order.robot)
             if last is not None and last.step == (order.order_id, order.state):
                 self._predictions[order.robot] = last
-                if now_s - last.made_s >= _FRESH_S:
-                    due.append((last.made_s, order))
+                if now_s >= last.due_s:
+                    due.append((last.due_s, order))
             else:
                 due.append((-inf, order))
         for _, order in sorted(due, key=itemgetter(0))[:most]:
@@ -97,7 +97,10 @@ class BusyRobots:
             mark_s, advanced_s = max(left_s, last.mark_s), last.advanced_s
         free_in_s = max(_SOONEST_S, left_s + now_s - advanced_s)
         is_soon = free_in_s <= self._view.config.look_ahead_s and now_s - advanced_s < _STALLED_S
-        return _Prediction(step, now_s, mark_s, advanced_s, self._then(
+        # Each prediction may need a route search, and a robot that is far away stays so a while.
+        too_far_s = left_s - self._view.config.look_ahead_s if left_s < inf else 0.0
+        due_s = now_s + max(_FRESH_S, too_far_s)
+        return _Prediction(step, due_s, mark_s, advanced_s, self._then(
             order.robot, node, free_in_s) if is_soon else None)
 
     def _rest_of(self, order: OrderRecord) -> Tuple[float, int]:

@@ -3,7 +3,9 @@
 """
 Skips allocation rounds while nothing happens, since they would decide nothing.
 
-What only time brings about, such as a low battery, is noticed by the next quiet round.
+What only time brings about, such as a low battery, is noticed by the next quiet round. In a large
+fleet something always happens, and each round looks at every robot, so its rounds are further
+apart. Its trips are longer too, so the wait for a round stays a small share of them.
 """
 
 from math import inf
@@ -13,6 +15,14 @@ QUIET_PERIOD_S = 0.5
 
 _EAGER_S = 0.35
 """After a change every round is made, until robots have reported what became of it [s]."""
+
+_ROBOTS_PER_S = 2000
+"""Rounds look at no more robots than this in a second, up to the quiet period."""
+
+
+def round_period_s(least_s: float, robots: int) -> float:
+    """Return the shortest time between two rounds [s]; least_s: `allocation_period_s`."""
+    return max(least_s, min(robots / _ROBOTS_PER_S, QUIET_PERIOD_S))
 
 
 class Pacing:

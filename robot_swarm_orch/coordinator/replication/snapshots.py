@@ -14,13 +14,16 @@ from typing import Optional, Tuple
 
 from robot_swarm_orch.raft import Snapshot
 
+_ENTRY_BYTES = 400
+"""The usual size of an entry. Those of a large fleet are longer, and the log is in memory."""
+
 
 class Snapshots:
     """
     The snapshots of one life of a replica.
 
-    every: log entries after which one is due. raft, store, state: the replica's; whoever replaces
-    the state calls `restart`.
+    every: log entries of the usual size after which one is due. raft, store, state: the replica's;
+    whoever replaces the state calls `restart`.
     """
 
     def __init__(self, every: int, raft, store, state):
@@ -34,7 +37,17 @@ class Snapshots:
         if self._draft is not None:
             self._draft.abandon()
         self._frozen = self._draft = None
-        self._state, self._index = state, state.index
+        self._state, self._index, self._bytes = state, state.index, 0
+
+    def note_entry(self, size: int) -> None:
+        """Count the bytes of an entry that is applied."""
+        self._bytes += size
+
+    def _is_due(self) -> bool:
+        """Return whether the log is long; one that is smaller than its snapshot is not."""
+        last = self._raft.log.snapshot
+        return (self._raft.last_applied - self._index >= self._every
+                or self._bytes > max(_ENTRY_BYTES * self._every, len(last.data) if last else 0))
 
     def step(self) -> Optional[Tuple[Snapshot, int]]:
         """
@@ -44,8 +57,8 @@ class Snapshots:
         orders that ended long ago. Raises DiskRefused.
         """
         if self._frozen is None:
-            if self._raft.last_applied - self._index >= self._every:
-                self._index = self._state.index
+            if self._is_due():
+                self._index, self._bytes = self._state.index, 0
                 self._frozen = self._state.freeze()
         elif self._draft is None:
             if self._frozen.step():
