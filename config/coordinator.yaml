@@ -76,7 +76,7 @@
     inspect_places_max: 25  # maximum number of places of an INSPECT order that one robot visits; larger orders are split; 1 to 1000
     queue_bound: 20000  # capacity of the order queue; further orders are rejected; 1 to 10000000
     status_period_s: 1.0  # publishing interval of FleetStatus [s]; 0.05 to 60.0
-    snapshot_entries: 20000  # number of Raft log entries between snapshots; 10 to 10000000
+    snapshot_entries: 20000  # most Raft log entries between snapshots; fewer if they are large; 10 to 10000000
     order_memory_s: 2419200.0  # retention time of finished orders for lookup and deduplication by id; counts only time with a leader [s]; 1.0 to 100000000.0
     orders_remembered: 1000000  # maximum number of finished orders retained for lookup and deduplication by id; the newest are kept; 100 to 10000000
     look_ahead_s: 90.0  # busy robots that will be free within this time compete for waiting orders; 0: only idle robots do, and no order moves to a nearer robot [s]; 0.0 to 3600.0

@@ -289,7 +289,7 @@ class CoordinatorConfig:
         20_000, 'capacity of the order queue; further orders are rejected', 1, 10_000_000)
     status_period_s: float = param(1.0, 'publishing interval of FleetStatus [s]', 0.05, 60.0)
     snapshot_entries: int = param(
-        20_000, 'number of Raft log entries between snapshots', 10, 10_000_000)
+        20_000, 'most Raft log entries between snapshots; fewer if they are large', 10, 10_000_000)
     order_memory_s: float = param(
         2_419_200.0, 'retention time of finished orders for lookup and deduplication by id; '
         'counts only time with a leader [s]', 1.0, 1e8)

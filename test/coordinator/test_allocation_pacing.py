@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Which allocation rounds are skipped."""
 
-from robot_swarm_orch.coordinator.assignment.pacing import Pacing
+from robot_swarm_orch.coordinator.assignment.pacing import Pacing, round_period_s
 
 
 def rounds(pacing, ticks, situation='same'):
@@ -19,3 +19,9 @@ def test_a_change_gets_its_rounds_at_once():
     pacing.wake()
     assert rounds(pacing, range(20, 26)) == [20, 21, 22, 23]
     assert rounds(pacing, range(26, 32), 'other') == [26, 27, 28, 29]
+
+
+def test_only_a_large_fleet_gets_fewer_rounds_and_never_fewer_than_a_quiet_one():
+    assert [round_period_s(0.1, robots) for robots in (0, 200, 600, 1000, 4000)] == [
+        0.1, 0.1, 0.3, 0.5, 0.5]
+    assert round_period_s(2.0, 4000) == 2.0

@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
+from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
 from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead, WAIT_WEIGHT
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
@@ -56,6 +57,19 @@ def test_a_robot_that_finishes_nearby_gets_the_order_and_is_sooner():
     ahead, idle_only = second_of(), second_of(coordinator={'look_ahead_s': 0})
     assert (ahead.robot, idle_only.robot) == ('near', 'idle')
     assert ahead.ended_s < idle_only.ended_s
+
+
+def test_a_robot_far_from_its_end_is_predicted_seldom_and_still_in_time(monkeypatch):
+    predict, left_s = BusyRobots._rest_of, []
+
+    def spy(robots, order):
+        found = predict(robots, order)
+        left_s.extend([found[0]] * (order.order_id == 'first'))
+        return found
+    monkeypatch.setattr(BusyRobots, '_rest_of', spy)
+    monkeypatch.setattr(BusyRobots, 'keep_fresh', lambda robots: robots._renew(20))  # as if large
+    second_of(coordinator={'look_ahead_s': 5.0})
+    assert sum(one > 7.0 for one in left_s) <= 6 and min(left_s) < 5.0 < 15.0 < max(left_s)
 
 
 def test_why_names_the_plan_and_then_the_assignment():

@@ -150,6 +150,16 @@ def test_a_replica_restarts_from_a_snapshot():
     assert_states_agree(group)
 
 
+@pytest.mark.tier('commit')
+def test_large_entries_bring_the_snapshot_forward():
+    group = ready(robots=1, snapshot_entries=100)
+    store = group.stores[group.leader]
+    for number in range(400):
+        group.submit(move(f'{number:0>50}'))
+    group.run(until=lambda: store.load()[1] is not None)
+    assert store.load()[1].index < 50
+
+
 def test_the_same_order_handed_in_again_is_the_same_order():
     group = ready(robots=1)
     carry_out(group, move('twice'))

@@ -64,6 +64,7 @@ class ReservationRequest:
     unit: Any = None  # a Unit, or None
     next_unit: Nodes = ()  # the nodes of `unit`
     told: Optional[Tuple[object, ...]] = None  # the inputs of these; None: stale
+    settled_seq: int = -1  # the newest report that was found to need nothing
 
     obstacle: Optional[Obstacle] = None  # why the last decision granted no more
     is_immobile: bool = False  # it cannot drive (`obstructions.py`)

@@ -248,8 +248,12 @@ class Traffic:
 
         pending = list(filter(self._is_pending, self._requests.values()))
         releasing = {request.number for request in pending if self._evaluate(request, policy)}
-        due = [request for request in pending
-               if request.number in releasing or self._needs_grant(request)]
+        due = []
+        for request in pending:
+            if request.number in releasing or self._needs_grant(request):
+                due.append(request)
+            else:
+                request.settled_seq = request.report.seq
         due.sort(key=lambda request: self._precedence(request, inherited_s))
         rows = []
         for request in due:
@@ -263,8 +267,10 @@ class Traffic:
         return tuple(rows)
 
     def _is_pending(self, request: ReservationRequest) -> bool:
-        """Return whether the log has no row for a robot's newest report."""
-        return request.report.seq > self.keeper.last_seq[request.number]
+        """Return whether a robot's newest report may need a row, and the log has none."""
+        seq = request.report.seq
+        is_settled = seq == request.settled_seq and request.told is not None
+        return not is_settled and seq > self.keeper.last_seq[request.number]
 
     def _evaluate(self, request: ReservationRequest, policy: GrantPolicy) -> bool:
         """Find a robot's next unit; return whether it releases something."""
