@@ -65,6 +65,18 @@ def test_one_of_two_robots_that_meet_head_on_waits_in_the_bay(corridor):
     assert (len(routes[0]), routes[1][2:5]) == (6, ['n3', 'bay', 'n3'])
 
 
+@pytest.mark.parametrize('leaves_s, waits', [(8.0, True), (30.0, False)])
+def test_a_detour_has_to_save_clearly_more_than_it_costs(leaves_s, waits):
+    site = load_site({
+        'nodes': {'a': [0, 0], 'b': [5, 0], 'c': [10, 0], 'bay': [5, -5], 'd': [0, 3],
+                  'e': [10, 3]},
+        'edges': [['a', 'b'], ['b', 'c'], ['b', 'bay'], ['a', 'd'], ['d', 'e'], ['e', 'c']]})
+    moves, at = TimedMoves(site, RobotConfig()), site.node_names.index
+    made = planned(moves, {0: errand(at('a'), at('c')),
+                           1: errand(at('b'), at('bay'), ready_s=leaves_s)})
+    assert route_of(made, moves, 0) == (['b', 'c'] if waits else ['d', 'e', 'c'])
+
+
 def test_a_robot_that_leaves_late_makes_way_just_before_it_would_delay_another(corridor):
     moves, at = corridor
 
@@ -403,9 +415,10 @@ def test_without_traffic_the_search_finds_the_cheapest_of_all_short_routes():
 
 def cost_s(moves, route):
     """Return the cost of a route from rest, without the kernel."""
-    return moves.turn_s(0.0, route[0], False) + route[0].drive_s + sum(
-        before.penalty_s + moves.turn_s(before.last_yaw_rad, move, True) + move.drive_s
-        for before, move in pairwise(route))
+    turns_s = moves.turn_s(0.0, route[0], False) + sum(
+        moves.turn_s(before.last_yaw_rad, move, True) for before, move in pairwise(route))
+    return ((1.0 + moves.arrays.penalty_share) * turns_s + sum(move.drive_s for move in route)
+            + sum(move.penalty_s for move in route[:-1]))
 
 
 @pytest.mark.tier('commit')

@@ -32,7 +32,8 @@ class MoveArrays(NamedTuple):
     The fields of all `TimedMove`s. Each `first_` array tells where the rows of others begin.
 
     The moves from a node are first_move[node]:first_move[node + 1]. The turns after a move lead
-    into those from its end, without a stop (rolling_s) or with one (stopped_s).
+    into those from its end, without a stop (rolling_s) or with one (stopped_s). A turn, and
+    a wait for an obstacle, have a penalty too: `penalty_share` of their time.
     """
 
     lead_s: np.ndarray
@@ -52,6 +53,7 @@ class MoveArrays(NamedTuple):
     area: np.ndarray
     inside_s: np.ndarray
     robots_max: np.ndarray
+    penalty_share: float
 
 
 class RobotArrays(NamedTuple):
@@ -159,13 +161,26 @@ def _has_room_s(left_s: np.ndarray, robot: int, robots_max: int, from_s: float) 
 
 
 @compiled
+def _penalty_before_s(moves: MoveArrays, robots: RobotArrays, robot: int, before: int,
+                      move: int) -> float:
+    """Return the penalty of the turn into a move, and of its obstacles; before: a move, or -1."""
+    choice = move - moves.first_move[moves.start[move]]
+    turn_s = (robots.turn_s[robot, choice] if before < 0
+              else moves.rolling_s[moves.first_turn[before] + choice])
+    return float(moves.penalty_share * (turn_s + robots.waits_s[robots.access[robot], move]))
+
+
+@compiled
 def costs_s(moves: MoveArrays, robots: RobotArrays, steps: np.ndarray) -> np.ndarray:
     """Return when each robot reaches its last stop, plus penalties; inf if it misses a stop."""
     arrival_s, stage = robots.ready_s.copy(), np.full(len(robots.node), 0)
-    total_s = np.full(len(stage), 0.0)
+    total_s, last = np.full(len(stage), 0.0), np.full(len(stage), -1)
     for row in range(len(steps)):
         robot, move = int(steps[row, 0]), int(steps[row, 1])
         goal, end, pace = robots.stops[robot, stage[robot]], moves.end[move], robots.pace[robot]
+        before, last[robot] = last[robot], move
+        if goal >= 0:
+            total_s[robot] += pace * _penalty_before_s(moves, robots, robot, before, move)
         if goal < 0:
             total_s[robot] += robots.aside[robot] * pace * moves.drive_s[move]
         elif end == goal:
@@ -249,6 +264,7 @@ def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float,
             depart_s = ready_s + pace * (turn_s + robots.waits_s[access, move])
             lead_s, latest_s = moves.lead_s[move], gone_s - pace * moves.clear_s[move]
             spent_s, stops = penalty_s + robots.penalties_s[end], int(end == goal)
+            spent_s += pace * _penalty_before_s(moves, robots, robot, last, move)
             while depart_s < latest_s:
                 tried_s = depart_s
                 for hold in range(moves.first_hold[move], moves.first_hold[move + 1]):
@@ -326,7 +342,8 @@ def first_wait(moves: MoveArrays, table: np.ndarray, waits_s: np.ndarray, wait_s
         for move in range(moves.first_move[start], moves.first_move[start + 1]):
             cost_s = table[move]
             if last >= 0:
-                cost_s += moves.rolling_s[moves.first_turn[last] + move - moves.first_move[start]]
+                cost_s += (1.0 + moves.penalty_share) * moves.rolling_s[
+                    moves.first_turn[last] + move - moves.first_move[start]]
             if cost_s < best_s:
                 best, best_s = move, cost_s
         if best < 0 or waits_s[best] >= wait_s:

@@ -146,7 +146,8 @@ class OpenMoves:
         arrays, (before, after) = self.moves.arrays, self.moves.turns
         count = len(waits_s)
         costs_s = np.concatenate((
-            (arrays.drive_s + arrays.penalty_s)[before] + arrays.rolling_s + waits_s[after],
+            (arrays.drive_s + arrays.penalty_s)[before]
+            + (1.0 + arrays.penalty_share) * (arrays.rolling_s + waits_s[after]),
             arrays.drive_s))
         rows = np.concatenate((after, count + arrays.end))
         columns = np.concatenate((before, np.arange(count)))

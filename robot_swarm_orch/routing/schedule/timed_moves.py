@@ -29,8 +29,8 @@ _GRANT_S = 0.3
 _FOLLOW_S = 0.1
 """A robot that follows closely sets out at least this long after its next node is clear [s]."""
 
-_DRIVING_SHARE = 0.15
-"""Driving costs this much more than waiting, so that a robot that is early stands still."""
+_DRIVING_SHARE = 0.6
+"""All else costs this much more than waiting for robots, which often does not come true."""
 
 LANES_MAX = 25_000
 """Sites with more directed lanes get no schedule, which bounds the memory of its tables."""
@@ -91,14 +91,15 @@ class TimedMoves:
     """
     All moves of a site, numbered by their start.
 
-    lead_s: a robot needs its nodes this long before it departs, or it has to brake.
+    lead_s: a robot needs its nodes this long before it departs. That leaves out its braking
+    distance: it loses little by slowing down, and much by the detours that would avoid it.
     may_rest: for each node, whether a robot may stay there only to make way.
     """
 
     def __init__(self, site: Site, robot: RobotConfig):
         """Time the moves for the robot that the coordinators know."""
         self.site, self.robot, self._stop_s = site, robot, stop_cost_s(robot)
-        self.lead_s = _GRANT_S + robot.react_s + robot.brake_distance_m / robot.speed_mps
+        self.lead_s = _GRANT_S + robot.react_s
         self.areas = limits_of(site)
         self.resource_count = site.node_count + len(site.areas)
         self.graph = MoveGraph(site, robot.speed_mps)
@@ -145,7 +146,7 @@ class TimedMoves:
             turn_times_s(angles, self.robot) + self._stop_s,
             *_packed([move.holds for move in self.all]),
             *_packed([move.areas for move in self.all]),
-            np.array([area.robots_max for area in self.areas], dtype=int))
+            np.array([area.robots_max for area in self.areas], dtype=int), _DRIVING_SHARE)
 
     def _lead_s(self, move: TimedMove) -> float:
         """Return `lead_s`, less the time for which a robot can follow another towards the end."""
