@@ -17,6 +17,7 @@ In reading order:
     network.py      the chosen lanes; each rules out the candidates that would be too close
     search.py       the cheapest route over chosen and possible lanes
     traffic.py      which routes are built; sidings.py adds parking and passing bays
+    bypasses.py     second routes, where one lane alone joins two parts of the site
     repair.py       joins the places that were missed, with routes from ray_search.py
     finishing.py    straightens and divides the lanes; output.py and narrow_key.py write the site
     place_check.py  why a robot has no room at a place; obstacles.py tells what is too near

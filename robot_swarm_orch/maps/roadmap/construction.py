@@ -6,6 +6,7 @@ from typing import List, NamedTuple, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.roadmap import traffic
+from robot_swarm_orch.maps.roadmap.bypasses import add_bypasses
 from robot_swarm_orch.maps.roadmap.candidates import Candidates, find_candidates
 from robot_swarm_orch.maps.roadmap.doorways import Doorways
 from robot_swarm_orch.maps.roadmap.draft import Draft, is_two_way
@@ -140,6 +141,7 @@ def _attempt(network: Network, wanted: List[int], new: List[int], parking: int,
     parked = add_parking(network, served, parking) if is_tight else []
     traffic.add_shortcuts(network, served, new)
     parked += add_parking(network, served, parking - len(parked))
+    add_bypasses(network, served)
     add_passing_bays(network)
     is_joined = traffic.joined(network, served)
     parked, reached = [node for node in parked if is_joined[node]], int(is_joined[wanted].sum())

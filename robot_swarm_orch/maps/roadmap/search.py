@@ -12,7 +12,7 @@ from typing import List, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.roadmap.candidates import ALONG_X, ALONG_Y, axes_of, SLANTED
-from robot_swarm_orch.maps.roadmap.network import Network
+from robot_swarm_orch.maps.roadmap.network import Network, Pair
 from robot_swarm_orch.maps.roadmap.space import lengths
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import dijkstra
@@ -27,21 +27,23 @@ _LARGE = 10_000  # points
 _Arcs = Tuple[np.ndarray, np.ndarray, np.ndarray]  # pairs of points, their axes, their costs
 
 
-def find_route(network: Network, start: int, goal: int) -> Optional[List[int]]:
-    """Return the corners of the cheapest route that fits into the network, if there is one."""
+def find_route(network: Network, start: int, goal: int,
+               without: Optional[Pair] = None) -> Optional[List[int]]:
+    """Return the corners of the cheapest route that fits, if any; without: a lane to avoid."""
     if len(network.points) > _LARGE:
         via_m = sum(lengths(network.points - network.points[end]) for end in (start, goal))
         limit_m = _DETOUR * np.min(via_m) + _DETOUR_GAPS * network.space.gap_m
-        route = _route_among(network, start, goal, network.point_fits & (via_m <= limit_m))
+        is_near = network.point_fits & (via_m <= limit_m)
+        route = _route_among(network, start, goal, is_near, without)
         if route is not None and not network.is_place[route[1:-1]].any():
             return route
-    return _route_among(network, start, goal, network.point_fits)
+    return _route_among(network, start, goal, network.point_fits, without)
 
 
-def _route_among(network: Network, start: int, goal: int,
-                 among: np.ndarray) -> Optional[List[int]]:
+def _route_among(network: Network, start: int, goal: int, among: np.ndarray,
+                 without: Optional[Pair]) -> Optional[List[int]]:
     points, index = np.flatnonzero(among), np.cumsum(among) - 1
-    graph = _graph(network, among, index, goal)
+    graph = _graph(network, among, index, goal, without)
     for _ in range(_ATTEMPTS):
         before = dijkstra(graph, indices=3 * index[start], return_predecessors=True)[1]
         states = [3 * index[goal]]
@@ -59,10 +61,11 @@ def _route_among(network: Network, start: int, goal: int,
     return None
 
 
-def _graph(network: Network, among: np.ndarray, index: np.ndarray, goal: int) -> csr_matrix:
+def _graph(network: Network, among: np.ndarray, index: np.ndarray, goal: int,
+           without: Optional[Pair]) -> csr_matrix:
     """Return a graph with three states for each point: turning, along x, and along y."""
     pairs, axes, costs = map(np.concatenate, zip(_new_arcs(network, among),
-                                                 _existing_arcs(network, among)))
+                                                 _existing_arcs(network, among, without)))
     is_in_the_way = network.is_place.copy()
     is_in_the_way[goal] = False
     costs += _BEND_M * (axes == SLANTED) + _THROUGH_PLACE_M * is_in_the_way[pairs[:, 1]]
@@ -85,8 +88,8 @@ def _new_arcs(network: Network, among: np.ndarray) -> _Arcs:
             costs[::-1].ravel())
 
 
-def _existing_arcs(network: Network, among: np.ndarray) -> _Arcs:
-    lanes = network.lanes.values()
+def _existing_arcs(network: Network, among: np.ndarray, without: Optional[Pair]) -> _Arcs:
+    lanes = [lane for pair, lane in network.lanes.items() if pair != without]
     pairs = np.concatenate([np.zeros((0, 2), int), *(lane.hops for lane in lanes)])
     rates = np.reshape([(_TWO_WAY, _TWO_WAY) if lane.is_two_way
                         else (1.0, _AGAINST if lane.row is None else np.inf) for lane in lanes],
