@@ -92,7 +92,7 @@ class PageOptions:
 
     Run the commands in docs/generate/performance.yaml and rewrite each section of
     docs/reference/performance.md as soon as it is measured. Run it in the root of a checkout, on
-    an idle machine. It takes about ten minutes on two cores.
+    an idle machine. It takes about 15 minutes on two cores.
     """
 
     sections: Sequence[str] = option('sections', (), 'sections to measure (default: all but the '
@@ -226,9 +226,9 @@ class ContactsOptions:
     """
     Collisions under network faults and crashes.
 
-    Run traffic in virtual time for many seeds, with lossy networks, killed leaders and robots, and
-    total network outages. Check for contacts and invariant violations, and sum the results in a
-    ledger.
+    Run traffic in virtual time for many seeds, with lossy networks, killed leaders and robots,
+    total network outages, late control ticks and harsh bases. Check for contacts and invariant
+    violations, and sum the results in a ledger.
     """
 
     map: str = option('--map', MISSING, _MAP, 'FILE')

@@ -51,6 +51,12 @@ def test_a_seed_replays_and_its_network_is_within_what_is_promised(options):
     assert conditions(1) != conditions(2) and conditions(1) == conditions(1)
 
 
+def test_three_seeds_in_four_have_harsh_bases_and_all_have_late_ticks(options):
+    trials = [run_trial((seed, replace(options, seconds=20.0))) for seed in (3, 4)]
+    assert [trial.base for trial in trials] == ['harsh', 'ideal']
+    assert all(trial.late_ticks and not trial.violations for trial in trials)
+
+
 def test_with_long_delays_leases_outlast_them_so_that_robots_drive_on_old_words(options):
     for seed in range(300):
         delay_s = conditions(seed).delay_s_min + conditions(seed).delay_s_mean

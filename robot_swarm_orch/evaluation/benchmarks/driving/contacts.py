@@ -9,6 +9,9 @@ come back. Where words are late, leases last longer, so that robots drive on old
 of waiting for new ones. Every hundredth seed has three coordinators, the others one, whose log
 survives it. The judges are those of any simulated fleet. What was driven is summed in a ledger
 (`ledger.py`), a line for each seed, so that clean runs add up over days and versions.
+
+Control ticks are late now and then, and three seeds in four have harsh bases. Their pose error is
+large, so those robots are smaller by as much; on a map without that room all bases are ideal.
 """
 
 from dataclasses import asdict, dataclass, replace
@@ -31,13 +34,19 @@ from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
+from robot_swarm_orch.sim.hardware.base_profiles import IDEAL, PROFILES
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.process_delays import RandomDelays
 from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.sim.verification.verify import shared_out
+from robot_swarm_orch.sim.world import WorldOptions
 
 _SLICE_S = 0.5
 _SUMMED = ('robot_seconds', 'driven_m', 'goals', 'leader_kills', 'robot_kills', 'blackouts',
-           'contacts')
+           'late_ticks', 'contacts')
+_IDEAL_EVERY = 4
+_RADIUS_MIN_M = 0.15
+_LATE_RATIO = 0.0005  # the chance of a burst of delays at each point of a tick
 _GROUP_EVERY = 100  # every so manieth seed runs through a group of three coordinators
 _LOSS_MAX, _DELAY_S_MAX = 0.7, 2.0
 # Half of the seeds: what a fleet can still drive in, since robots that stand touch nobody.
@@ -65,6 +74,8 @@ class Trial:
     blackouts: int
     contacts: int
     violations: Tuple[str, ...]
+    base: str = IDEAL
+    late_ticks: int = 0
 
 
 def build_report(options: ContactsOptions) -> dict:
@@ -87,6 +98,8 @@ def build_report(options: ContactsOptions) -> dict:
         **{key: sum(getattr(trial, key) for trial in trials) for key in _SUMMED},
         'robot_seconds_with_three_coordinators': sum(
             trial.robot_seconds for trial in trials if trial.coordinators > 1),
+        'robot_seconds_on_harsh_bases': sum(
+            trial.robot_seconds for trial in trials if trial.base != IDEAL),
         'violations': sum(len(trial.violations) for trial in trials),
         'highest_loss': max(trial.loss for trial in trials),
         'highest_mean_delay_s': max(trial.delay_s for trial in trials),
@@ -96,12 +109,21 @@ def build_report(options: ContactsOptions) -> dict:
                    for trial in trials if trial.violations]}
 
 
-@lru_cache(maxsize=1)
-def _ground(path):
-    """Return (site, robot, planner) of a map; each process works them out once."""
-    site = checked_site(map_mapping(path), path)
-    robot = robot_for(site)
-    return site, robot, Planner(site, robot)
+@lru_cache(maxsize=2)
+def _ground(path, base):
+    """Return (site, robot, planner, base) for a map; each process works them out once."""
+    mapping = map_mapping(path)
+    site, settings = checked_site(mapping, path), {}
+    if base != IDEAL:
+        settings = PROFILES[base].robot_settings
+        error_m = max(site.pose_error_m, settings.pop('position_error_m'))
+        radius_m = site.footprint_radius_m + site.pose_error_m - error_m
+        if radius_m < _RADIUS_MIN_M or site.robot_kinds or site.narrow:
+            return _ground(path, IDEAL)
+        site = checked_site({**mapping, 'footprint_radius_m': radius_m, 'pose_error_m': error_m},
+                            path)
+    robot = replace(robot_for(site), **settings)
+    return site, robot, Planner(site, robot), base
 
 
 def conditions(seed: int) -> NetworkOptions:
@@ -131,7 +153,7 @@ def coordinator_for(seed: int) -> CoordinatorConfig:
 def run_trial(job) -> Trial:
     """Run one seed: (seed, options)."""
     seed, options = job
-    site, robot, planner = _ground(options.map)
+    site, robot, planner, base = _ground(options.map, 'harsh' if seed % _IDEAL_EVERY else IDEAL)
     network, coordinator = conditions(seed), coordinator_for(seed)
     starts, goals = placed_goals(site, TrafficBenchOptions(
         options.map, robots=options.robots, seed=seed))
@@ -139,10 +161,12 @@ def run_trial(job) -> Trial:
     run = measured_run(
         site, options.robots, seed, FleetOptions(
             robot=robot, network=network, orders=False, scans=False,
-            coordinator=coordinator,
+            coordinator=coordinator, world=WorldOptions(base=base),
             coordinator_network=NetworkOptions(loss_ratio=min(0.1, network.loss_ratio))),
         planner=planner, leader=errands.lead, placement=starts)
     cluster = run.fleet
+    for name, one in cluster.robots.items():
+        one.delays = RandomDelays(random.Random(f'late {seed} {name}'), _LATE_RATIO)
     trouble = _Trouble(cluster, random.Random(f'trouble {seed}'))
     run.every(_SLICE_S, trouble.stir)
     run.advance(options.seconds)
@@ -151,7 +175,8 @@ def run_trial(job) -> Trial:
         network.loss_ratio, network.delay_s_min + network.delay_s_mean, coordinator.lease_s,
         cluster.world.truth.driven_m, len(errands.reached), trouble.leader_kills,
         trouble.robot_kills, trouble.blackouts, len(cluster.judges.overlap.violations),
-        tuple(cluster.judges.violations()[:20]))
+        tuple(cluster.judges.violations()[:20]), base,
+        sum(one.delays.counts.total() for one in cluster.robots.values()))
 
 
 class _Trouble:
