@@ -5,29 +5,57 @@
 #         Times get their unit; a format may follow a colon, as in {NAME.key:.1%}.
 # shared: the figures are of virtual time or CPU time, so two such sections run at once.
 # long:   measured only when it is named.
+# plot:   an image with `panels` by title. Each draws `lines` over the fleet sizes `robots`; a line is a figure as in
+#         the text, in which ROBOTS stands for the size.
 
-leader:
-  run: {a: swarm bench leader --robots 300}
-  text: |
-    Three coordinators lead 300 robots over DDS, which all begin to work at once. At {a.messages_per_s:,.0f} reports per
-    second, the leader uses {a.cores:.2f} core and {a.memory_mib} MiB. The robots are real agents in one process, which
-    tick at 5 Hz and have no lidar.
-
-leader-1000:
+fleet-size:
   long: true
-  run: {a: swarm bench leader --duration 600, b: swarm bench leader --kills 3}
+  run:
+    orders: swarm bench throughput config/site.yaml --robots 25 50 100 150 --seeds 1 --duration 420 --plot ''
+    r100: swarm bench leader --robots 100
+    r300: swarm bench leader --robots 300
+    r600: swarm bench leader --robots 600
+    r1000: swarm bench leader --duration 600
+  plot:
+    file: docs/images/fleet_size.png
+    panels:
+      Orders per hour on the demo site:
+        robots: [25, 50, 100, 150]
+        lines:
+          measured: orders.orders_per_hour.site.ROBOTS.measured
+          congestion-free bound: orders.orders_per_hour.site.ROBOTS.congestion_free
+      CPU load of the leader [cores]:
+        robots: [100, 300, 600, 1000]
+        lines: {measured: rROBOTS.cores}
   text: |
-    With 1,000 robots and {a.messages_per_s:,.0f} reports per second, the leader uses {a.cores:.2f} core. In ten minutes
-    there were {a.elections} elections and {a.lease_stops} lease stops, and its memory grew from
-    {a.memory_samples_mib.0:.0f} to {a.memory_mib:.0f} MiB. The robots' process fell behind by {a.replay_late_s:.0f} s
-    in total. After three kills, a new leader had renewed every lease within {b.all_leases_s}.
+    ![Throughput and the leader's CPU load against the number of robots](../images/fleet_size.png)
+
+    | Robots | Reports per second | Leader's cores | Leader's memory |
+    |--:|--:|--:|--:|
+    | 100 | {r100.messages_per_s:,.0f} | {r100.cores:.2f} | {r100.memory_mib:.0f} MiB |
+    | 300 | {r300.messages_per_s:,.0f} | {r300.cores:.2f} | {r300.memory_mib:.0f} MiB |
+    | 600 | {r600.messages_per_s:,.0f} | {r600.cores:.2f} | {r600.memory_mib:.0f} MiB |
+    | 1,000 | {r1000.messages_per_s:,.0f} | {r1000.cores:.2f} | {r1000.memory_mib:.0f} MiB |
+
+    In ten minutes with 1,000 robots there were {r1000.elections} elections and {r1000.lease_stops} lease stops. The
+    leader's memory was {r1000.memory_samples_mib.3:.0f} MiB after four minutes, {r1000.memory_samples_mib.6:.0f} after
+    seven and {r1000.memory_mib:.0f} at the end. The robots' process fell behind by {r1000.replay_late_s:.0f} s in total.
+
+large-failover:
+  long: true
+  run: {a: swarm bench leader --kills 3}
+  text: |
+    After three kills of the leader of 1,000 robots, a new one had renewed every lease within {a.all_leases_s}. The
+    numbers of robots that stopped were {a.lease_stops}.
 
 demo:
-  run: {a: swarm demo --robots 100 --duration 45}
+  long: true
+  run: {a: swarm demo}
   text: |
     The demo simulates 100 robots over DDS, and kills the leader and then a majority of coordinators. It lost
     {a.orders_lost} orders and duplicated {a.orders_duplicated}; {a.overlaps} robots collided, and the failover stopped
-    {a.robots_stopped_in_failover}.
+    {a.robots_stopped_in_failover}. Over 600 s the fleet completes {a.orders_per_hour} orders per simulated hour,
+    {a.ghost_ratio:.2f} of the congestion-free bound.
 
     | | Measured | The demo fails above |
     |---|--:|--:|
@@ -37,13 +65,6 @@ demo:
     | Robot decision, CPU time, p99 | {a.decision_cpu_s.p99} | 10 ms |
     | Route planning, CPU time, p99 | {a.route_cpu_s.p99} | 50 ms |
     | Quorum loss until all robots have stopped | {a.safe_stop_s_max} s | {a.safe_stop_bound_s} |
-
-demo-throughput:
-  long: true
-  run: {a: swarm demo --robots 100}
-  text: |
-    Over 600 s the fleet completes {a.orders_per_hour} orders per simulated hour, {a.ghost_ratio:.2f} of the
-    congestion-free upper bound.
 
 consensus:
   run: {a: swarm bench consensus --trials 14 --writes 500}
@@ -80,7 +101,7 @@ gateway-site:
     {a.unanswered} got no answer, and {a.unconfirmed} were not confirmed by the robots.
 
 start:
-  run: {a: swarm bench start --runs 3}
+  run: {a: swarm bench start}
   text: |
     Without a camera, a launched edge node is active after {a.ros2 launch.this version.wall_s} and then uses
     {a.ros2 launch.this version.memory_mib} MiB (medians, on the demo site).
@@ -115,8 +136,8 @@ vda5050:
 
 perception:
   run:
-    a: swarm bench perception --frames 100 --rate 200
-    b: swarm bench perception --frames 100 --rate 200 --model floor
+    a: swarm bench perception
+    b: swarm bench perception --model floor
   text: |
     From a camera image of up to 1280 x 720 pixels to the result, the p99 is {a.worst_p99_s} with the lane model and
     {b.worst_p99_s} with the `floor` detector.
@@ -148,20 +169,13 @@ racks:
     Among {a.places} rack places, matching {a.robots} idle robots with 1,000 orders takes {a.allocation_s.p50} (p50) and
     {a.allocation_s.p99} (p99) of CPU time.
 
-deep-lanes:
-  shared: true
-  run: {a: swarm bench orders --lanes 10}
-  text: |
-    A block of {a.places} places in lanes of five first refuses a drop when it is {a.lifo.fill:.0%} full with `lifo`
-    lanes, and {a.fifo.fill:.0%} with `fifo` lanes.
-
 contacts:
-  shared: true
-  run: {a: swarm bench contacts --map config/site.yaml --robot-seconds 20000 --seconds 50 --workers 1}
+  long: true
+  run: {a: swarm bench contacts --map config/site.yaml --robot-seconds 130000}
   text: |
-    In {a.seeds} seeded runs of 100 robots with message loss, delay, blackouts, and killed leaders and robots, there were
-    **{a.contacts} collisions and {a.violations} invariant violations in {a.robot_seconds} robot-seconds**
-    ({a.driven_m} m). Without `--robot-seconds` the command runs a million.
+    In {a.seeds} seeded runs of 100 robots there were **{a.contacts} collisions and {a.violations} invariant violations in
+    {a.robot_seconds} robot-seconds** ({a.driven_m} m). They had message loss, delay, blackouts, killed leaders and robots,
+    and {a.late_ticks} delays of control ticks. For {a.robot_seconds_on_harsh_bases} of those seconds the bases were harsh.
 
 site:
   shared: true
@@ -214,17 +228,6 @@ storage:
     orders per hour takes {b.store_mib} MiB, without quarter hours and audit trail. That year is one aggregated day,
     copied to the others.
 
-growth:
-  long: true
-  run: {a: swarm bench orders --growth 100000}
-  text: |
-    A leader's replicated state takes {a.rows.0.snapshot_bytes} bytes after {a.rows.0.orders} orders, and
-    {a.rows.14.snapshot_bytes} after {a.rows.14.orders}. All of its objects take {a.rows.0.objects_mib} and
-    {a.rows.14.objects_mib} MiB, and vary as caches fill and are emptied.
-    Of the orders, {a.totals.orders_cancelled} were cancelled; {a.totals.orders_refused} more
-    were rejected. The command names every table that keeps growing. Its robots answer without moving, and
-    `orders_remembered` is {a.remembered}: with the default, the ids of ended orders accumulate up to one million.
-
 physics:
   shared: true
   run: {a: swarm bench physics --robots 100 --physics kinematic mujoco}
@@ -244,28 +247,6 @@ seals:
   run: {a: swarm bench seals}
   text: |
     The cryptography of message authentication costs a fleet of 100 robots {a.cores:.3f} core.
-
-dispatch:
-  long: true
-  run: {a: 'swarm bench dispatch --seeds 1,2'}
-  text: |
-    Transports into and out of storage are compared with a baseline, over two seeds. Loads are shares of the baseline's
-    saturated rate, with random arrivals. Runs at 60 % last only 10 to 20 simulated minutes.
-
-    | Site, robots | Saturated: orders per hour | 90 %: order time | Empty travel | 60 %: order time | Empty travel |
-    |---|--:|--:|--:|--:|--:|
-    | `small`, 4 | {a.small.saturated.change.per_hour:+.0%} | {a.small.90 %.change.order:+.0%} | {a.small.90 %.change.empty:+.0%} | {a.small.60 %.change.order:+.0%} | {a.small.60 %.change.empty:+.0%} |
-    | `hall`, 8 | {a.hall.saturated.change.per_hour:+.0%} | {a.hall.90 %.change.order:+.0%} | {a.hall.90 %.change.empty:+.0%} | {a.hall.60 %.change.order:+.0%} | {a.hall.60 %.change.empty:+.0%} |
-    | `demo`, 20 | {a.demo.saturated.change.per_hour:+.0%} | {a.demo.90 %.change.order:+.0%} | {a.demo.90 %.change.empty:+.0%} | {a.demo.60 %.change.order:+.0%} | {a.demo.60 %.change.empty:+.0%} |
-
-    The baseline is this version without look-ahead and opportunity charging.
-
-planning:
-  long: true
-  run: {a: swarm bench batch, b: swarm bench charging}
-  text: |
-    A batch of 200 orders takes {a.more_robot_time:.1%} more robot time, and {a.more_empty:.0%} more empty travel, than
-    PyVRP's offline plan. Opportunity charging gives {b.more_orders:.1%} more orders in the peaks of a day.
 
 camera:
   long: true

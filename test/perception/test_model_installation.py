@@ -177,7 +177,7 @@ def test_the_list_starts_with_the_recommended_model_and_its_hardest_photographs(
     assert bundled['recall'] is None
 
 
-@pytest.mark.parametrize('page', ['how_to/cameras.md', 'reference/performance.md'])
+@pytest.mark.parametrize('page', ['how_to/cameras.md', 'reference/detection_quality.md'])
 @pytest.mark.parametrize('name', [name for name, entry in CATALOG.items() if entry.recall])
 def test_the_manual_gives_the_same_recall_as_the_list(page, name):
     shares = ' | '.join(f'{100 * share:.0f} %' for share in CATALOG[name].recall)

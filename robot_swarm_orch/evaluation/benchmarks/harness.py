@@ -71,7 +71,7 @@ def wait_until(holds: Callable[[], object], for_s: float, failure: str,
 
 
 def quiet_collector() -> None:
-    """Collect garbage as rarely as a coordinator does, or its pauses would be measured."""
+    """Collect garbage as rarely as a fleet's nodes do, or its pauses would be measured."""
     gc.collect()
     gc.freeze()
     gc.set_threshold(50_000, 50, 100)

@@ -8,6 +8,7 @@ where each goes, and nothing outside those marks is changed.
 """
 
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 import json
 import os
 from pathlib import Path
@@ -25,9 +26,10 @@ from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.benchmarks.catalog import BENCHMARKS, PageOptions
 from robot_swarm_orch.evaluation.benchmarks.harness import tell
+from robot_swarm_orch.evaluation.benchmarks.page_plot import draw
 from robot_swarm_orch.evaluation.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.evaluation.benchmarks.text import cell_text
-from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.documents import Document, Json
 import yaml
 
 PAGE, SECTIONS = Path('docs/reference/performance.md'), Path('docs/generate/performance.yaml')
@@ -50,13 +52,15 @@ def build_report(options: PageOptions) -> Document:
     def rewrite(name: str) -> None:
         section, started_s = sections[name], time.monotonic()
         try:
-            text = render(section, {
-                key: measure(command, Path(options.folder, f'{name}-{key}'), version,
-                             section.get('shared', False), options.reuse)
-                for key, command in section['run'].items()})
+            reports = {key: measure(command, Path(options.folder, f'{name}-{key}'), version,
+                                    section.get('shared', False), options.reuse)
+                       for key, command in section['run'].items()}
+            text = render(section, reports)
             with lock:
+                if 'plot' in section:
+                    draw(section['plot'], partial(value_of, reports))
                 PAGE.write_text(with_section(PAGE.read_text('utf-8'), name, text), 'utf-8')
-        except BenchFailed as error:
+        except (BenchFailed, ImportError) as error:
             broken.append(f'{name} was not rewritten: {error}')
             tell(broken[-1])
         took_s[name] = time.monotonic() - started_s
@@ -99,18 +103,25 @@ def measure(command: str, folder: Path, version: str, shared: bool, reuse: bool)
     return report
 
 
+def value_of(reports: Dict[str, Document], path: str) -> Json:
+    """Return the figure `NAME.key.key` of some reports; a number selects an item of a list."""
+    value: Json = reports
+    try:
+        for key in path.split('.'):
+            value = value[int(key) if isinstance(value, list) else key]
+    except (LookupError, TypeError) as error:
+        raise BenchFailed(f'the reports have no {path}') from error
+    return value
+
+
 def render(section: Document, reports: Dict[str, Document]) -> str:
     """Return a section's text with its figures and commands; print the criteria missed."""
     def figure(match: 're.Match[str]') -> str:
-        path, value = tuple(' '.join(match[1].split()).split('.')), reports
-        try:
-            for key in path:
-                value = value[int(key) if isinstance(value, list) else key]
-        except (LookupError, TypeError) as error:
-            raise BenchFailed(f'the reports have no {match[1]}') from error
+        path = ' '.join(match[1].split())
+        value = value_of(reports, path)
         if match[2] and value is not None:
             return format(value, match[2]).replace('%', ' %')
-        return cell_text(path[1:], value)
+        return cell_text(tuple(path.split('.')[1:]), value)
     for key, report in reports.items():
         for line in report.get('broken') or report.get('failures', ()):
             tell(f'  `{section["run"][key]}` missed a criterion: {line}')

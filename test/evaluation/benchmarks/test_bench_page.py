@@ -45,6 +45,23 @@ def test_a_section_that_fails_or_is_unknown_leaves_the_page_as_it_was(checkout, 
     assert PAGE.read_text() == OLD
 
 
+@pytest.mark.tier('commit')
+def test_a_section_draws_its_plot_or_says_which_figure_is_missing(checkout, capsys):
+    pytest.importorskip('matplotlib', reason='matplotlib is not installed')
+    for size in (1, 2):
+        Path(f'reports/a-r{size}').mkdir(parents=True)
+        Path(f'reports/a-r{size}/page.json').write_text(json.dumps({'cores': 1, 'measured': ''}))
+    for line, status in (('rROBOTS.none', 1), ('rROBOTS.cores', 0)):
+        assert not Path('load.png').exists()
+        SECTIONS.write_text(json.dumps({'a': {
+            'run': {'r1': 'swarm', 'r2': 'swarm'}, 'text': 'new', 'plot': {
+                'file': 'load.png',
+                'panels': {'Load': {'robots': [1, 2], 'lines': {'a': line}}}}}}))
+        assert main(['bench', 'page', '--reuse', '--out', 'reports']) == status
+    assert 'have no r1.none' in capsys.readouterr().out
+    assert Path('load.png').read_bytes().startswith(b'\x89PNG')
+
+
 def test_figures_get_units_and_missed_limits_are_named(capsys):
     report = {'took_s': [{'p 50': 0.0012}], 'share': 0.25, 'broken': ['slow'], 'measured': 'here'}
     section = {'run': {'x': 'swarm'}, 'text': '{x.took_s.0.p\n50}, {x.share:.0%}'}
