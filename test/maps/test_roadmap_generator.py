@@ -106,13 +106,14 @@ def test_a_narrow_aisle_gets_one_lane_in_its_middle_and_a_passing_bay():
 
 
 @pytest.mark.tier('commit')
-def test_two_parts_of_a_site_are_joined_by_a_second_aisle_although_it_is_a_detour():
+@pytest.mark.parametrize('kind, routes', [('storage', 2), ('charger', 1)])
+def test_a_second_route_may_lead_through_a_place_where_no_robot_rests(kind, routes):
     floor = hall((6, 0, 10, 1.2), (6, 2.8, 10, 6.2), (6, 7.8, 10, 9), size=(16, 9))
     places = [PlacePose(f'p{number}', 'station', x_m, y_m) for number, (x_m, y_m)
               in enumerate(((1, 1), (1, 3), (15, 1), (15, 3)))]
-    mapping, findings = generated(floor, places)
-    assert not findings
-    assert sorted(a[1] > 4.5 for a, *_ in across(mapping, 8.1)) == [False, True]
+    mapping, findings = generated(floor, [*places, PlacePose('in_the_aisle', kind, 8.0, 7.0)])
+    assert not findings and lane_counts(mapping)['in_the_aisle'] == routes
+    assert generated(floor, site=mapping)[0] == mapping
 
 
 @pytest.mark.tier('commit')

@@ -5,7 +5,8 @@ Adds a second route where one lane alone joins two parts of a site.
 
 The cheapest network is close to a tree. One obstacle on such a bridge holds up every robot that
 has to cross it, and robots in opposite directions take turns there. Bypasses come last, so they
-never take the room of a place.
+never take the room of a place. They may lead through a station or a storage place, which routes
+avoid while they can, but not through one where robots rest.
 """
 
 from itertools import pairwise
@@ -23,9 +24,11 @@ _PLACES_MIN = 2  # on each side; the lane to a single place needs no bypass
 _NEW_GAPS_MAX = 16.0  # the length of the new lanes of one bypass
 
 
-def add_bypasses(network: Network, places: Sequence[int]) -> None:
+def add_bypasses(network: Network, places: Sequence[int], rests: Sequence[int]) -> None:
     """Bypass new bridges wherever a route fits, first those that most trips cross."""
     tried: Set[Pair] = set()
+    is_rest = network.is_siding()
+    is_rest[list(rests)] = True
     while len(tried) < _SEARCHES_MAX:
         bridge = next((lane for lane in _busy_bridges(network, places) if lane not in tried), None)
         if bridge is None:
@@ -33,7 +36,7 @@ def add_bypasses(network: Network, places: Sequence[int]) -> None:
         tried.add(bridge)
         route = find_route(network, *bridge, without=bridge) or []
         lanes = [lane for lane in pairwise(route) if _is_new(network, lane)]
-        if lanes and _is_worthwhile(network, lanes):
+        if lanes and _is_short(network, lanes) and not is_rest[np.array(lanes)].any():
             for a, b in lanes:
                 network.add_route([a, b, a])
 
@@ -58,9 +61,6 @@ def _is_new(network: Network, lane: Pair) -> bool:
     return bool(point_segment_m(middle, ends[:, 0], ends[:, 1]).min() >= EPSILON_M)
 
 
-def _is_worthwhile(network: Network, lanes: Sequence[Pair]) -> bool:
-    """Return whether new lanes are short, and lead no traffic through a new parking place."""
-    ends = np.array(lanes)
-    length_m = lengths(network.points[ends[:, 1]] - network.points[ends[:, 0]]).sum()
-    return bool(length_m <= _NEW_GAPS_MAX * network.space.gap_m
-                and not network.is_siding()[ends].any())
+def _is_short(network: Network, lanes: Sequence[Pair]) -> bool:
+    ends = network.points[np.array(lanes)]
+    return bool(lengths(ends[:, 1] - ends[:, 0]).sum() <= _NEW_GAPS_MAX * network.space.gap_m)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Lays the lanes for all places of a draft, and finds out which places they reach."""
 
+from functools import partial
 from typing import List, NamedTuple, Set, Tuple
 
 import numpy as np
@@ -101,16 +102,19 @@ def _best_attempt(draft: Draft, space: Space, doorways: Doorways, robots: int) -
         new = []
     generated = draft.generated()
     wanted = [index for name, index in number.items() if name not in generated]
+    rests = [number[node] for kind, node in draft.places.values()
+             if kind in ('parking', 'charger')]
+    attempt = partial(_attempt, wanted=wanted, new=new, rests=rests, parking=parking)
     attempts: List[_Attempt] = []
     while len(attempts) < _ATTEMPTS:
-        last = _attempt(_network(draft, space, candidates), wanted, new, parking, attempts)
+        last = attempt(_network(draft, space, candidates), attempts)
         attempts.append(last)
         if not last.missed and (len(last.parking) == parking or len(attempts) > 1):
             break
     best = max(range(len(attempts)), key=lambda index: attempts[index].score())
     if attempts[best].reached < len(wanted) and space is not space.wide:
-        attempts.append(_attempt(_network(draft, space, candidates), wanted, new, parking,
-                                 attempts[:best], may_repair=True))
+        attempts.append(attempt(_network(draft, space, candidates), attempts[:best],
+                                may_repair=True))
     return max(attempts, key=_Attempt.score)
 
 
@@ -125,8 +129,8 @@ def _network(draft: Draft, space: Space, candidates: Candidates) -> Network:
     return network
 
 
-def _attempt(network: Network, wanted: List[int], new: List[int], parking: int,
-             earlier: List[_Attempt], may_repair: bool = False) -> _Attempt:
+def _attempt(network: Network, earlier: List[_Attempt], wanted: List[int], new: List[int],
+             rests: List[int], parking: int, may_repair: bool = False) -> _Attempt:
     """Join the wanted nodes. After an earlier attempt, save room with single lanes."""
     nodes = traffic.reachable(network, wanted)
     first = [node for attempt in reversed(earlier) for node in attempt.missed]
@@ -141,7 +145,7 @@ def _attempt(network: Network, wanted: List[int], new: List[int], parking: int,
     parked = add_parking(network, served, parking) if is_tight else []
     traffic.add_shortcuts(network, served, new)
     parked += add_parking(network, served, parking - len(parked))
-    add_bypasses(network, served)
+    add_bypasses(network, served, rests)
     add_passing_bays(network)
     is_joined = traffic.joined(network, served)
     parked, reached = [node for node in parked if is_joined[node]], int(is_joined[wanted].sum())
