@@ -417,8 +417,8 @@ def cost_s(moves, route):
     """Return the cost of a route from rest, without the kernel."""
     turns_s = moves.turn_s(0.0, route[0], False) + sum(
         moves.turn_s(before.last_yaw_rad, move, True) for before, move in pairwise(route))
-    return ((1.0 + moves.arrays.penalty_share) * turns_s + sum(move.drive_s for move in route)
-            + sum(move.penalty_s for move in route[:-1]))
+    return (1.0 + moves.arrays.penalty_share) * (turns_s + route[-1].drive_s) + sum(
+        move.drive_s + move.penalty_s for move in route[:-1])
 
 
 @pytest.mark.tier('commit')

@@ -32,8 +32,9 @@ class MoveArrays(NamedTuple):
     The fields of all `TimedMove`s. Each `first_` array tells where the rows of others begin.
 
     The moves from a node are first_move[node]:first_move[node + 1]. The turns after a move lead
-    into those from its end, without a stop (rolling_s) or with one (stopped_s). A turn, and
-    a wait for an obstacle, have a penalty too: `penalty_share` of their time.
+    into those from its end, without a stop (rolling_s) or with one (stopped_s). A turn, a
+    wait for an obstacle, and a move that ends at a stop have `penalty_share` of their time as
+    their penalty.
     """
 
     lead_s: np.ndarray
@@ -186,7 +187,8 @@ def costs_s(moves: MoveArrays, robots: RobotArrays, steps: np.ndarray) -> np.nda
         elif end == goal:
             stage[robot] += 1
             arrival_s[robot] = steps[row, 2] + pace * moves.drive_s[move]
-            total_s[robot] += robots.penalties_s[end]
+            total_s[robot] += robots.penalties_s[end] + (
+                pace * moves.penalty_share * moves.drive_s[move])
         else:
             total_s[robot] += robots.penalties_s[end] + pace * moves.penalty_s[move]
     for robot in range(len(stage)):
@@ -265,6 +267,8 @@ def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float,
             lead_s, latest_s = moves.lead_s[move], gone_s - pace * moves.clear_s[move]
             spent_s, stops = penalty_s + robots.penalties_s[end], int(end == goal)
             spent_s += pace * _penalty_before_s(moves, robots, robot, last, move)
+            move_penalty_s = (moves.penalty_share * moves.drive_s[move] if stops
+                              else moves.penalty_s[move])
             while depart_s < latest_s:
                 tried_s = depart_s
                 for hold in range(moves.first_hold[move], moves.first_hold[move + 1]):
@@ -289,7 +293,7 @@ def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float,
                     heappush(heap, (int(1e3 * bound_s + 0.5) * 1e-3, -len(states)))
                     states.append((stage + stops, move, gap, until_s, depart_s,
                                    arrive_s + stops * robots.stay_s[robot, stage],
-                                   spent_s + (1 - stops) * pace * moves.penalty_s[move], -key))
+                                   spent_s + pace * move_penalty_s, -key))
                 depart_s = free_s + lead_s
     return False, np.empty((0, 3)), cost_s, expanded
 

@@ -123,6 +123,7 @@ class OpenMoves:
         key, moves = (access, start, goal), self.moves
         if key not in self._legs_s:
             costs_s, waits_s = self._table(access, start, goal), self.waits_s(access)
+            waits_s = (1.0 + moves.arrays.penalty_share) * waits_s
             self._legs_s[key] = min(
                 moves.turn_s(moves.all[last].last_yaw_rad, move, False) + waits_s[move.number]
                 + costs_s[move.number]
@@ -148,7 +149,7 @@ class OpenMoves:
         costs_s = np.concatenate((
             (arrays.drive_s + arrays.penalty_s)[before]
             + (1.0 + arrays.penalty_share) * (arrays.rolling_s + waits_s[after]),
-            arrays.drive_s))
+            (1.0 + arrays.penalty_share) * arrays.drive_s))
         rows = np.concatenate((after, count + arrays.end))
         columns = np.concatenate((before, np.arange(count)))
         kept = (costs_s < inf) & (waits_s[columns] < inf)

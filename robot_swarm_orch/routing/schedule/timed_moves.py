@@ -67,7 +67,7 @@ class TimedMove(NamedTuple):
     locks: the nodes that it reserves, without `start`. resources: these, and the gates of the
     areas that it enters. passes_s: when it reaches each node of `path` after the first. holds:
     when each resource is released; `end` not before it is reached. clear_s: when `start` is
-    released. penalty_s: its cost beyond its time, unless `end` is a stop. areas: those that it
+    released. penalty_s: its cost beyond its time if `end` is no stop. areas: those that it
     touches by index, and when it has left each; inf if it ends there.
     """
 
