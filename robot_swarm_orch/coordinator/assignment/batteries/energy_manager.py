@@ -25,6 +25,7 @@ from robot_swarm_orch.types import OrderKind
 
 _WATCH_S = 0.5
 _WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
+_WATCH_ROUNDS = 8    # but a large fleet, whose decisions are far apart, takes no more than these
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
@@ -122,8 +123,8 @@ class EnergyManager:
         """Release orders, and note which loaded robots must charge or can continue."""
         if self._view.now_s >= self._watch_s and not self._unwatched:
             self._watch_s, self._unwatched = self._view.now_s + _WATCH_S, list(self._state.robots)
-        names, self._unwatched = (self._unwatched[:_WATCHED_AT_ONCE],
-                                  self._unwatched[_WATCHED_AT_ONCE:])
+        count = max(_WATCHED_AT_ONCE, 1 + len(self._state.robots) // _WATCH_ROUNDS)
+        names, self._unwatched = self._unwatched[:count], self._unwatched[count:]
         decided = self._view.parts.containment.each(names, self._watch_robot)
         for name, record in self._state.robots.items():
             if record.parking and commands.is_diverted(self._state, name):

@@ -84,6 +84,11 @@ def build_report(options: ContactsOptions) -> dict:
     entries = read_ledger(options.ledger) if options.ledger else []
     if entries:
         tell('\n'.join(report_lines({'ledger': totals(entries)})))
+    site, *_, base = _ground(options.map, 'harsh')
+    tell(f'robots with harsh bases get a radius of {site.footprint_radius_m:.2f} m, to leave room '
+         'for their pose error' if base != IDEAL else
+         'all bases are ideal: harsh ones need lanes for a larger robot or pose error, and a site '
+         'without robot types and narrow lanes')
     first = options.first_seed or next_seed(entries, version, name, options.robots)
     count = max(1, round(options.robot_seconds / (options.robots * options.seconds)))
     jobs = [(seed, options) for seed in range(first, first + count)]
