@@ -78,3 +78,11 @@ def test_each_section_has_its_place_on_the_page_and_valid_commands():
     for section in REAL.values():
         for command in section['run'].values():
             swarm.parse_args(shlex.split(command.partition('swarm ')[2]))
+
+
+def test_the_figures_of_the_readme_are_on_the_page():
+    section = (ROOT / 'README.md').read_text('utf-8').partition('## Performance')[2]
+    results = re.findall(r'(?m)^\|.*\| (\d[\d.]*(?: m?s\b)?)[^|]*\|$', section)
+    page = ' '.join((ROOT / PAGE).read_text('utf-8').split())
+    assert len(results) >= 5
+    assert [one for one in results if not re.search(rf'[ *]{re.escape(one)} ', page)] == []
