@@ -15,14 +15,14 @@ from typing import Optional, Tuple
 from robot_swarm_orch.raft import Snapshot
 
 _ENTRY_BYTES = 400
-"""The usual size of an entry. Those of a large fleet are longer, and the log is in memory."""
+"""Allowance for each entry. Those of a large fleet are longer, and the log is in memory."""
 
 
 class Snapshots:
     """
     The snapshots of one life of a replica.
 
-    every: log entries of the usual size after which one is due. raft, store, state: the replica's;
+    every: log entries after which one is due at the latest. raft, store, state: the replica's;
     whoever replaces the state calls `restart`.
     """
 

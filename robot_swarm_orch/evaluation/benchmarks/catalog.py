@@ -92,7 +92,7 @@ class PageOptions:
 
     Run the commands in docs/generate/performance.yaml and rewrite each section of
     docs/reference/performance.md as soon as it is measured. Run it in the root of a checkout, on
-    an idle machine. It takes about 15 minutes on two cores.
+    an idle machine. It takes about ten minutes on two cores.
     """
 
     sections: Sequence[str] = option('sections', (), 'sections to measure (default: all but the '

@@ -4,9 +4,9 @@
 Adds a second route where one lane alone joins two parts of a site.
 
 The cheapest network is close to a tree. One obstacle on such a bridge holds up every robot that
-has to cross it, and robots in opposite directions take turns there. Bypasses come last, so they
-never take the room of a place. They may lead through a station or a storage place, which routes
-avoid while they can, but not through one where robots rest.
+has to cross it, and robots in opposite directions take turns there. Bypasses are laid after the
+parking places, so they take the room of none. They may lead through a station or a storage place,
+which routes avoid while they can, but not through one where robots rest.
 """
 
 from itertools import pairwise

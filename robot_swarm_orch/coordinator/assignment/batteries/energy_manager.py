@@ -25,7 +25,7 @@ from robot_swarm_orch.types import OrderKind
 
 _WATCH_S = 0.5
 _WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
-_WATCH_ROUNDS = 8    # but a large fleet, whose decisions are far apart, takes no more than these
+_WATCH_ROUNDS = 8    # a large fleet gets more at once, so that all are seen in so many decisions
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
