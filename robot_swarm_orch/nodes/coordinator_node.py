@@ -84,8 +84,6 @@ DISCARD_PERIOD_S = 0.5
 OUTSIDE_S = 3.0
 # The diagnostic message names at most this many stalls.
 _STALLS_LISTED = 5
-# A leader that is behind reads reports for up to this share of a lease in one go.
-_CATCH_UP_SHARE = 0.25
 
 
 class CoordinatorNode(Host):
@@ -393,9 +391,8 @@ class CoordinatorNode(Host):
         """Read what robots say; return how many orders to take in along with it."""
         period_s, replica = self._config.traffic_period_s, self._replica
         began_s = self.clock.now_s()
-        # Once a whole period behind, it reads for as long as its other work has just taken.
-        extra_s = max(0.0, min(began_s - self._read_due_s - period_s, began_s - self._read_s,
-                               _CATCH_UP_SHARE * self._config.lease_s))
+        extra_s = self._cadence.extra_reading_s(began_s - self._read_due_s, began_s - self._read_s,
+                                                replica.leading_s())
         done = self._talk.hear(began_s, extra_s)
         self._read_s = self.clock.now_s()
         replica.note_reading(self._read_s)

@@ -33,3 +33,12 @@ def test_a_follower_steps_with_each_heartbeat_but_not_with_each_append():
     cadence = Cadence(USUAL)
     cadence.after_step(9.0, False, True)
     assert not cadence.steps_early(9.01) and cadence.steps_early(9.0 + USUAL.heartbeat_s)
+
+
+@pytest.mark.parametrize(('late_s', 'worked_s', 'leading_s', 'extra_s'), [
+    (0.05, 0.05, 60.0, 0.0), (0.3, 0.08, 60.0, 0.08), (0.15, 0.08, 60.0, 0.05),
+    (2.0, 2.0, 60.0, 0.25), (0.0, 0.0, 0.0, 0.25), (0.0, 0.0, 0.9, 0.25), (0.0, 0.0, 1.0, 0.0)],
+    ids=['in time', 'as long as it worked', 'as long as it is behind', 'a quarter of a lease',
+         'new', 'while the last leases may run', 'once they have ended'])
+def test_a_leader_reads_for_longer_while_it_is_new_or_behind(late_s, worked_s, leading_s, extra_s):
+    assert Cadence(USUAL).extra_reading_s(late_s, worked_s, leading_s) == pytest.approx(extra_s)

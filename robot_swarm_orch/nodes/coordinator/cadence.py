@@ -23,6 +23,8 @@ BUSY_S = 0.3
 # Simulation time waits for a coordinator that has not stepped for this share of the shortest
 # election timeout.
 _HORIZON = 0.87
+# A leader that is new or behind reads reports for up to this share of a lease in one go.
+_CATCH_UP_SHARE = 0.25
 
 
 class Cadence:
@@ -54,6 +56,17 @@ class Cadence:
     def steps_early(self, now_s: float) -> bool:
         """Return whether a follower that a message has woken takes its step now."""
         return now_s - self._stepped_s >= self._config.heartbeat_s - self._config.tick_s
+
+    def extra_reading_s(self, late_s: float, worked_s: float, leading_s: float) -> float:
+        """
+        Return for how much longer than usual a leader reads reports in this step.
+
+        late_s: since the reading was due. worked_s: since the last one. leading_s: of this term.
+        """
+        most_s = _CATCH_UP_SHARE * self._config.lease_s
+        if leading_s < self._config.lease_s:
+            return most_s  # the last leader's leases are ending, and only a report renews one
+        return max(0.0, min(late_s - self._config.traffic_period_s, worked_s, most_s))
 
     def slack_s(self, period_s: float) -> float:
         """Return how late the next step may be before simulation time waits for it."""
