@@ -6,6 +6,7 @@ from pathlib import Path
 
 from floor_rig import CONFIG, Floor, ROBOT
 import pytest
+from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.traffic import lookahead_for
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Reason
@@ -39,6 +40,20 @@ def crossing(beside=()):
         ('e2', 'far4'), ('far4', 'far2'), ('n2', 'far1'), ('far1', 'far4'), ('far4', 's1'))]
     edges += [['x', name] for name in beside]
     return load_site({'nodes': {**nodes, **dict(beside)}, 'edges': edges})
+
+
+def test_a_report_that_needs_no_grant_is_evaluated_once(monkeypatch):
+    floor, route = Floor(lane(), 'n0'), [f'n{i}' for i in range(9)]
+    floor.want(0, route[1:])
+    count = 1 + len(floor.decide()[0])
+    evaluated, look = [], NextUnits.look
+    monkeypatch.setattr(NextUnits, 'look', lambda units, request, aim: (
+        evaluated.append(request.report.seq) or look(units, request, aim)))
+    floor.want(0, route[count:], held=route[:count])
+    assert [floor.decide() for _ in range(3)] == [{}, {}, {}]
+    assert evaluated == floor.seqs
+    floor.want(0, route[count:], held=route[1:count])
+    assert floor.decide()[0] == (route[count],)
 
 
 def test_a_robot_is_given_as_far_ahead_as_cruising_needs_and_no_further():
