@@ -26,7 +26,11 @@ _ANNOUNCED_S = 2.0
 
 
 class Delay(NamedTuple):
-    """The time that a robot is expected to lose in traffic, and the robots in its way."""
+    """
+    The time that a robot is expected to lose in traffic, and the robots in its way.
+
+    It is in the planner's costs, by which a detour counts for more than a wait of the same length.
+    """
 
     wait_s: float = 0.0
     behind: Tuple[int, ...] = ()
