@@ -15,7 +15,7 @@ fleet-size:
     r100: swarm bench leader --robots 100
     r300: swarm bench leader --robots 300
     r600: swarm bench leader --robots 600
-    r1000: swarm bench leader --duration 600
+    r1000: swarm bench leader --duration 1800
   plot:
     file: docs/images/fleet_size.png
     panels:
@@ -37,9 +37,10 @@ fleet-size:
     | 600 | {r600.messages_per_s:,.0f} | {r600.cores:.2f} | {r600.memory_mib:.0f} MiB |
     | 1,000 | {r1000.messages_per_s:,.0f} | {r1000.cores:.2f} | {r1000.memory_mib:.0f} MiB |
 
-    In ten minutes with 1,000 robots there were {r1000.elections} elections and {r1000.lease_stops} lease stops. The
-    leader's memory was {r1000.memory_samples_mib.3:.0f} MiB after four minutes, {r1000.memory_samples_mib.6:.0f} after
-    seven and {r1000.memory_mib:.0f} at the end. The robots' process fell behind by {r1000.replay_late_s:.0f} s in total.
+    In 30 minutes with 1,000 robots there were {r1000.elections} elections and {r1000.lease_stops} lease stops. The
+    leader's memory was {r1000.memory_samples_mib.2:.0f} MiB after 9 minutes, {r1000.memory_samples_mib.5:.0f} after 18,
+    {r1000.memory_samples_mib.7:.0f} after 24 and {r1000.memory_mib:.0f} at the end.
+    The robots' process fell behind by {r1000.replay_late_s:.0f} s in total.
 
 large-failover:
   long: true
@@ -207,7 +208,6 @@ avoidance:
     neighbors takes {a.decision_cpu_s.p50} of CPU time (median).
 
 route:
-  shared: true
   run:
     a: NUMBA_DISABLE_JIT=0 swarm bench route --map 500x140 --orders 300
     b: NUMBA_DISABLE_JIT=1 swarm bench route --map 500x140 --orders 50
