@@ -30,6 +30,7 @@ from robot_swarm_orch.operations.telemetry.crashes import site_without_secrets, 
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import packed, site_in, unpacked
 from robot_swarm_orch.site.versions import site_of
+import scipy
 
 FORMAT = 1
 HEADER, TABLES, BYTES = 'recording.json', 'tables.zlib', 'bytes.zlib'
@@ -59,7 +60,7 @@ def software() -> Mapping[str, str]:
             digest.update(path.read_bytes())
     return {'version': version(), 'agent code': digest.hexdigest()[:12],
             'Python': platform.python_version(), 'NumPy': np.__version__,
-            'processor': platform.machine()}
+            'SciPy': scipy.__version__, 'processor': platform.machine()}
 
 
 class Encoder:
@@ -161,7 +162,7 @@ def decode(file: bytes) -> OpenedRecording:
 
 
 def _other_software(recorded: Mapping[str, str]) -> Optional[str]:
-    differences = ', '.join(f'{name} {recorded.get(name)} (here: {own})'
+    differences = ', '.join(f'{name} {recorded.get(name, "unknown")} (here: {own})'
                             for name, own in software().items() if recorded.get(name) != own)
     return (f"It was recorded with {differences}. Use the robot's software for an exact replay."
             if differences else None)

@@ -18,7 +18,7 @@ import robot_swarm_orch
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.operations.recorder import allowed, channels
 from robot_swarm_orch.operations.recorder.mcap_format import attachments_in, McapBuilder
-from robot_swarm_orch.operations.recorder.recording_file import decode, HEADER, TABLES
+from robot_swarm_orch.operations.recorder.recording_file import decode, HEADER, software, TABLES
 from robot_swarm_orch.operations.recorder.replay import Decision, recorded
 from robot_swarm_orch.operations.recorder.what_if import what_if
 from robot_swarm_orch.types import Motion
@@ -100,6 +100,12 @@ def test_a_file_of_another_version_says_so(replay):
     assert code == 0 and 'recorded with version 9.9 (here: ' in output
     code, output = replay(with_header(software={'version': '9.9'}, format=2))
     assert code == 2 and 'format 2' in output and 'version 9.9' in output
+
+
+def test_a_file_of_another_scipy_says_so(replay):
+    """Its version decides between equally short paths around an obstacle."""
+    code, output = replay(with_header(software={**software(), 'SciPy': '1.0'}))
+    assert code == 0 and 'recorded with SciPy 1.0 (here: ' in output
 
 
 def test_damaged_files_are_rejected_with_a_reason(replay):
