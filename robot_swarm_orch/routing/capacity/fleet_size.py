@@ -29,6 +29,7 @@ from scipy.sparse.csgraph import dijkstra
 _DRIVING_MIN, _DRIVING_PER_NODE = 4, 0.2
 _STOP_S = 4.0     # to brake, turn and accelerate at a place
 _STARTS_MAX = 16  # routes are searched from so many places, evenly spread
+_TIE_SHARE = 1e-6  # by which a lane into a place is longer
 
 
 class FleetSize(NamedTuple):
@@ -90,7 +91,9 @@ def _mean_order(site: Site, times_s: Any, demand: TypeDemand,
     picks, drops = site.nodes_of(demand.picks), site.nodes_of(demand.drops)
     usable = np.ones(site.node_count)
     usable[list(site.barred_to(demand.robots[0]))] = 0.0
-    graph = sparse.diags(usable) @ times_s @ sparse.diags(usable)
+    # Of equally short routes, robots take one that passes no place.
+    entering = usable * (1.0 + _TIE_SHARE * (site.pass_cost_s > 0.0))
+    graph = sparse.diags(usable) @ times_s @ sparse.diags(entering)
     trips = [_mean_trip(graph.T, drops, picks)]
     if demand.picks != demand.drops:  # or else the next order begins where this one ends
         trips.append(_mean_trip(graph, drops, picks))
