@@ -26,6 +26,7 @@ def test_the_pause_button_stops_time_and_nothing_times_out_meanwhile(page):
         page.goto(served.url)
         expect_leader(page)
         expect(page.locator('#simulation-factor')).to_have_text('1.0× real time')
+        expect(page.locator('#needs')).to_have_text('Nothing needs attention.')
         page.get_by_role('button', name='Pause simulation').click()
         expect(page.get_by_text('Simulation paused')).to_be_visible()
         paused_s = served.do(served.fleet.clock)
