@@ -2,7 +2,7 @@
 <?xml-model href="http://download.ros.org/schema/package_format3.xsd" schematypens="http://www.w3.org/2001/XMLSchema"?>
 <package format="3">
   <name>robot_swarm_orch</name>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <description>
     Fleet management for mobile robots: replicated coordinators (Raft over DDS) assign orders and
     control traffic, and an edge node on each robot drives only the route reserved for it.

@@ -28,7 +28,7 @@ def shared_files(folder, *patterns):
 
 setup(
     name=NAME,
-    version='0.4.0',  # as in package.xml; catkin_prepare_release writes both
+    version='0.5.0',  # as in package.xml; catkin_prepare_release writes both
     packages=find_packages(str(ROOT), include=[NAME, f'{NAME}.*']),
     package_data={NAME: ['py.typed', 'perception/models/*', 'gateway/desk/*.*',
                          'gateway/desk/*/*', 'site/description/*.urdf']},

@@ -4,7 +4,7 @@
 #
 # One image for all nodes and for `swarm`; see docs/how_to/containers.md.
 # Build it from the repository root:
-#   docker build -f deploy/Dockerfile -t robot_swarm_orch:0.4.0 .
+#   docker build -f deploy/Dockerfile -t robot_swarm_orch:0.5.0 .
 #
 # Tags can move. For a reproducible build, pin the digest:
 #   --build-arg PYTHON=python:3.12-slim-bookworm@sha256:...

@@ -6,7 +6,7 @@ name: robot-swarm-demo
 
 services:
   fleet:
-    image: robot_swarm_orch:0.4.0
+    image: robot_swarm_orch:0.5.0
     pull_policy: build           # no registry has an image of this name
     build:
       context: ..

@@ -9,7 +9,7 @@ labels:
 images:
   - name: robot_swarm_orch
     newName: registry.example/robot_swarm_orch   # where you pushed the image
-    newTag: 0.4.0
+    newTag: 0.5.0
 resources:
   - bulkhead.yaml
   - coordinators.yaml

@@ -13,7 +13,7 @@ from robot_swarm_orch.domain.node_kinds import KINDS
 from robot_swarm_orch.moved import current_path, MOVED
 from robot_swarm_orch.util.dependencies import DEPENDENCIES
 
-RELEASES = ('cb304bb', '6f2e686', 'eb45212d', 'd0985428', 'b482f904')
+RELEASES = ('cb304bb', '6f2e686', 'eb45212d', 'd0985428', 'b482f904', 'a911a777')
 ROOT = Path(__file__).resolve().parents[2]
 FROM_PIP = {package.module for package in DEPENDENCIES if not package.debian}
 PURE = {old: new for old, new in MOVED.items() if '.nodes.' not in old + new}

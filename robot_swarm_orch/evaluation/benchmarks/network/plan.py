@@ -24,7 +24,7 @@ DURATIONS_S = {'traffic': 60.0, 'leader': 10.0, 'outage': 30.0, 'unreachable': 6
 LOSSY = Conditions(loss=0.1, jitter_s=0.05)
 DEMO_ROBOTS = 100
 # See docs/project/formats.md; of the two commits of 0.2.0, this is the earlier one.
-RELEASE_COMMITS = {'0.1': '6f2e686', '0.2.0': 'eb45212d', '0.3.0': 'b482f904'}
+RELEASE_COMMITS = {'0.1': '6f2e686', '0.2.0': 'eb45212d', '0.3.0': 'b482f904', '0.4.0': 'a911a777'}
 
 
 @dataclass(frozen=True)
