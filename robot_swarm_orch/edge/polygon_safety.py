@@ -173,7 +173,7 @@ class PolygonLimiter(Limiter):
             return 0.0  # it must turn round first, which a plugin's request does not show
         config, room_m = self.config, 0.0
         rests = self._rest_yaw_rad(yaw, body.motion.yaw_rate_radps, config.actuation_delay_s)
-        for number, edge in enumerate(filter(None, s.base.edges if s.base else ())):
+        for number, edge in enumerate(s.base.edges if s.base else ()):
             if not all(self.allows_yaw(edge.a, edge.b, one) for one in (yaw, rests)):
                 return stoppable_speed_mps(room_m, config.react_s, config.brake_mps2)
             room_m += edge.length_m

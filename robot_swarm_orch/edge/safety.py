@@ -286,7 +286,7 @@ class Limiter:
 
     def _authority(self, s):
         """Return the speed at which the base ends no sooner than the stop, whoever commands it."""
-        if not s.base.edges or s.wanted.speed_mps < 0.0:
+        if s.base.is_empty or s.wanted.speed_mps < 0.0:
             return 0.0
         return s.base.limit_mps(s.body.pose.x_m, s.body.pose.y_m, self.config)
 

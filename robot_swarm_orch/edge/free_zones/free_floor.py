@@ -15,7 +15,7 @@ boot, and is known anew before it moves.
 """
 
 from dataclasses import replace
-from math import asin, atan2, copysign, cos, hypot, inf, sin
+from math import asin, atan2, copysign, cos, hypot, sin
 from typing import Optional
 
 import numpy as np
@@ -25,6 +25,7 @@ from robot_swarm_orch.domain.kinematics import stop_distance_m, wrap_rad
 from robot_swarm_orch.edge.free_zones.avoidance import Avoider, toward
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
+from robot_swarm_orch.edge.free_zones.free_base import FreeBase
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, RADIUS, SPEED, X, Y
 from robot_swarm_orch.types import Motion, Odometry, Reason, Safety, STANDSTILL
 
@@ -42,37 +43,6 @@ _LEFT_M = 0.05
 _STANDS_MPS, _PASS_M = 0.03, 0.3
 # Below this speed limit a robot only turns [m/s].
 _CREEP_MPS = 0.02
-
-
-class FreeBase:
-    """Where a robot in a zone may drive, as the safety limiter asks a `base.Base`."""
-
-    __slots__ = ('edges', 'waits', 'target', 'is_lane')
-
-    ahead = next_edge = corner = None
-    slack_m = 0.0
-
-    def __init__(self, waits: bool, target, is_lane: bool = False):
-        """
-        Say what is to be done.
-
-        target: the point to drive to [m], None to stay. waits: it is at home, and wants a node.
-        is_lane: it is on the way between door and room, where there is no room to avoid anybody.
-        """
-        self.edges = () if waits else (None,)
-        self.waits, self.target, self.is_lane = waits, target, is_lane
-
-    def to_stop_m(self, x_m: float, y_m: float) -> float:
-        """Return room enough for any speed [m]: the end of the floor is the fence's affair."""
-        return 1e3
-
-    def limit_mps(self, x_m: float, y_m: float, config: RobotConfig) -> float:
-        """Return no limit, for the same reason."""
-        return inf
-
-    def has_moved_up(self, body: Odometry, within_m: float) -> bool:
-        """Return False: nobody moves up in a free zone."""
-        return False
 
 
 class _Around:

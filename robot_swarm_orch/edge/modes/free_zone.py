@@ -4,6 +4,7 @@
 
 from math import hypot
 
+from robot_swarm_orch.edge.free_zones.free_base import FreeBase
 from robot_swarm_orch.edge.modes.lane import position, RoutedMode
 from robot_swarm_orch.edge.tick.limiting import limit
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
@@ -19,11 +20,13 @@ class FreeZoneMode(RoutedMode):
             agent.steering.lead_with_front()
             return STANDSTILL
         track, _, estimate = position(agent, tick)
-        floor, now_s = agent.where.floor, tick.inputs.now_s
-        wanted = Motion(hypot(*floor.wish(track, tick.base, estimate)), 0.0)
+        floor, now_s = agent.where.zone_floor, tick.inputs.now_s
+        base = tick.base
+        assert isinstance(base, FreeBase)
+        wanted = Motion(hypot(*floor.wish(track, base, estimate)), 0.0)
         agent.safety = floor.unknown_to(track, agent.clock.until_s - now_s,
                                         limit(agent, tick, wanted, avoids_peers=True))
-        motion = floor.drive(track, frozenset(agent.book.held), estimate, tick.base, agent.safety,
+        motion = floor.drive(track, frozenset(agent.book.held), estimate, base, agent.safety,
                              now_s, agent.motion)
         agent.stand()
         return motion

@@ -93,7 +93,7 @@ class ReservedNodes:
         self._passing = passing
         if where.is_inside:
             needed = (track.needed(x, y, where.committed) if zone is None
-                      else where.floor.needed(track, held, (seen.pose, body.pose), speed))
+                      else where.zone_floor.needed(track, held, (seen.pose, body.pose), speed))
             start = track.nodes[0]
             if start in held and start not in needed and track.is_near_fork(x, y):
                 needed = [start, *needed]
@@ -120,7 +120,7 @@ class ReservedNodes:
             self._beside, self._settled = (), None
             book.want(() if zone is not None else track.missing(book.held, x, y))
         if zone is not None:
-            return where.floor.base(track, held, seen, bool(book.wanted))
+            return where.zone_floor.base(track, held, seen, bool(book.wanted))
         if track.roadmap.site.devices:
             is_led = now_s < self._clock.until_s
             held -= shut_ahead(track, held, self._clock.open_nodes if is_led else frozenset(),

@@ -9,10 +9,11 @@ the odometry carried forward to now.
 """
 
 from math import inf
-from typing import Any, FrozenSet, Iterable, Optional
+from typing import FrozenSet, Iterable, Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
+from robot_swarm_orch.edge.free_zones.free_floor import FreeFloor
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
 from robot_swarm_orch.edge.track.goal_regions import arrival_region_m
@@ -38,7 +39,7 @@ class RoadmapPosition:
     holds; `floor`, its part for free zones (`free_floor.FreeFloor`), None on a site without.
     """
 
-    def __init__(self, site: Site, floor: Any, config: RobotConfig,
+    def __init__(self, site: Site, floor: Optional[FreeFloor], config: RobotConfig,
                  book: AuthorityBook, following: MovingBlock, guide: Optional[DriverLimits]):
         """Know nothing; guide: of a motion driver that is not our own follower."""
         self.roadmap, self.floor = roadmap_of(site), floor
@@ -75,6 +76,12 @@ class RoadmapPosition:
         """Return the free zone that the robot is in, None on the roadmap."""
         return None if self.floor is None else self.floor.zone_of(self.track)
 
+    @property
+    def zone_floor(self) -> FreeFloor:
+        """Return `floor` for a robot that is in a free zone."""
+        assert self.floor is not None, 'only a site with free zones has one'
+        return self.floor
+
     def sense(self, track: Track, seen: Odometry, body: Odometry, asked_mps: float,
               goal: int, steered: Optional[Pose] = None) -> None:
         """
@@ -107,9 +114,10 @@ class RoadmapPosition:
 
     def _sense_zone(self, held: FrozenSet[int], seen: Odometry, speed_mps: float) -> bool:
         """Note where in a free zone the robot is; return whether it is in one still."""
-        stays, self.is_inside, self.committed = self.floor.sense(self.track, held, seen, speed_mps)
+        floor = self.zone_floor
+        stays, self.is_inside, self.committed = floor.sense(self.track, held, seen, speed_mps)
         if stays and self.committed == 0:
-            self.standing_at = self.floor.stands_at(self.track, speed_mps)
+            self.standing_at = floor.stands_at(self.track, speed_mps)
         return stays
 
     def would_be_inside(self, track: Track, held: FrozenSet[int], seen: Odometry,
@@ -193,7 +201,7 @@ class RoadmapPosition:
         return held.issuperset(track.needed(x, y, self.committed)) and track.inside(
             held, x, y, self._config.position_error_m - seen.pose_error_m)
 
-    def go_over(self, site: Site, floor: Any) -> None:
+    def go_over(self, site: Site, floor: Optional[FreeFloor]) -> None:
         """Go by another version of the site, with no more of a track than cannot be helped."""
         self.roadmap, self.floor = roadmap_of(site), floor
         if self.track is not None:

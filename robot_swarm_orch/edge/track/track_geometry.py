@@ -15,10 +15,11 @@ from dataclasses import dataclass
 from functools import lru_cache
 from itertools import pairwise
 from math import inf, sqrt
-from typing import Any, Container, FrozenSet, Iterable, List, Optional, Tuple
+from typing import Container, FrozenSet, Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.edge.track.corners import Corner
 from robot_swarm_orch.edge.track.nearest_node import (  # noqa: F401 - locate, released
     locate, STRAY_M, STRAY_MPS)
 from robot_swarm_orch.edge.track.roadmap import (  # noqa: F401 - roadmap_of, released
@@ -72,7 +73,7 @@ class Base:
     __slots__ = ('node', 'edges', 'next_edge', 'turn_edge', 'straight_m', 'slack_m',
                  'turn_yaw_rad', 'final_yaw_rad', 'approach_mps', 'steer_max_rad')
 
-    corner: Any = None  # the first turn, if the robot drives it as a curve (`rounded_track.py`)
+    corner: Optional[Corner] = None  # the first turn, if it is a curve (`rounded_track.py`)
 
     def __init__(self, node: int, edges: Tuple[Edge, ...], next_edge: Optional[Edge],
                  slack_m: float):
@@ -92,6 +93,11 @@ class Base:
         if edge is not None:
             self.edges += (edge,)
             self.straight_m += room_m
+
+    @property
+    def is_empty(self) -> bool:
+        """Return whether there is nothing to drive."""
+        return not self.edges
 
     @property
     def awaited_straight_on(self) -> Optional[Edge]:
