@@ -71,6 +71,7 @@ def test_no_order_starves_however_many_nearer_and_more_urgent_ones_keep_coming(
             backlog.put(order(f'{second}.{number}', 1000 * second, rng.randrange(256)))
         chosen = allocate(ALLOCATORS[name], [Candidate('r', 0, 0.0), Candidate('s', 2, 0.0)],
                           backlog.look(1000 * second, 0.0), Line())
+        backlog.note_starts([order_id for _, order_id, _ in chosen], 1000 * second, 0.0)
         for _, order_id, _ in chosen:
             backlog.drop(order_id)
         if 'far' not in backlog:
@@ -86,9 +87,9 @@ def test_a_higher_priority_goes_first():
     assert shared_out([('r', 0, 0.0)], orders, lambda _: Lane(9)) == {'r': 'high'}
 
 
-def test_a_deadline_counts_the_more_the_less_time_is_left():
+def test_a_deadline_goes_ahead_of_older_orders_once_it_is_near():
     orders = [order('older'), order('due', placed_ms=100_000, deadline_s=5000.0)]
-    for now_s, chosen in ((4000.0, 'older'), (4450.0, 'older'), (4600.0, 'due'), (9e9, 'due')):
+    for now_s, chosen in ((4000.0, 'older'), (4399.0, 'older'), (4450.0, 'due'), (9e9, 'due')):
         assert shared_out([('r', 0, 0.0)], orders, now_ms=100_000, now_s=now_s) == {'r': chosen}
     # Without ROS time there are no deadlines.
     assert shared_out([('r', 0, 0.0)], orders, now_ms=100_000) == {'r': 'older'}

@@ -5,6 +5,7 @@
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, bonus_s, Lane
+from robot_swarm_orch.coordinator.assignment.order_urgency import Urgency
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 
 acts = st.lists(st.tuples(
@@ -34,8 +35,9 @@ def test_it_holds_what_was_put_and_not_dropped_with_the_most_urgent_first(steps,
              for index, lane in enumerate(queues.lanes)}
     for goal in range(6):
         orders = [order for order in waiting.values() if order.kind == goal]
-        orders.sort(key=lambda order: (-float(bonus_s(
-            60_000, now_s, order.placed_ms, order.priority, order.deadline_s)), order.order_id))
+        orders.sort(key=lambda order: (-backlog.urgency_s(
+            order.order_id, 60_000, now_s, order.placed_ms,
+            Urgency(order.priority, order.deadline_s)), order.order_id))
         assert found.get(goal, []) == [order.order_id for order in orders]
         for some in range(1, len(orders)):
             index = [lane.goal for lane in queues.lanes].index(goal)
@@ -72,9 +74,9 @@ def test_a_changed_priority_counts_at_once():
     assert backlog.look(0, 0.0).order_ids(0, 1) == ['b']
 
 
-def test_a_deadline_adds_the_more_the_nearer_it_is_and_no_more_once_it_has_passed():
+def test_a_deadline_adds_the_more_the_nearer_it_is_and_little_once_it_is_missed():
     values = [float(bonus_s(0, now_s, 0, 0, 1000.0)) for now_s in (1.0, 399.0, 700.0, 1000.0, 5e3)]
-    assert values == pytest.approx([0.0, 0.0, 150.0, 300.0, 300.0], abs=0.6)
+    assert values == pytest.approx([0.0, 0.0, 150.0, 300.0, 60.0], abs=0.6)
     assert float(bonus_s(0, 0.0, 0, 0, 1000.0)) == 0.0
 
 
@@ -85,7 +87,46 @@ def test_an_order_that_must_begin_for_an_appointment_goes_before_one_that_has_wa
     first = [backlog.look(hours_ms, now_s).order_ids(0, 1) for now_s in (0.0, 499.0, 500.0, 9e3)]
     assert first == [['old'], ['old'], ['met'], ['met']]
     backlog.put(OrderRecord('met', '', 1, '', 'd', '', 0, 0.0, 2 * hours_ms), must_begin_s=500.0)
+    assert backlog.look(2 * hours_ms, 500.0).order_ids(0, 1) == ['met']
+    backlog.promote('old')
     assert backlog.look(2 * hours_ms, 500.0).order_ids(0, 1) == ['old'], 'nobody waits for ever'
+
+
+DAY_S = 86_400
+
+
+def waiting(order_id, placed_s, priority=100, deadline_s=0.0):
+    return OrderRecord(order_id, '', 1, '', 'd', '', priority, deadline_s, 1000 * placed_s)
+
+
+def served(backlog, now_s, count):
+    """Return the ids of the orders that one robot starts in turn."""
+    order_ids = []
+    for _ in range(count):
+        order_ids += backlog.look(1000 * now_s, now_s, without={'stuck'}).order_ids(0, 1)
+        backlog.note_starts(order_ids[-1:], 1000 * now_s, now_s)
+        backlog.drop(order_ids[-1])
+    return order_ids
+
+
+@pytest.mark.parametrize('now_s', [480, 30 * DAY_S])
+@pytest.mark.parametrize('deadline_s', [0.0, 60.0], ids=['routine', 'overdue'])
+def test_priorities_and_deadlines_go_ahead_of_a_wave_of_any_age(now_s, deadline_s):
+    backlog = Backlog(lambda order: Lane(0), [
+        waiting('low', 0, 0), *(waiting(f'wave{n}', n, 100, deadline_s) for n in range(30)),
+        waiting('high', now_s - 400, 200), waiting('another high', now_s - 10, 200),
+        waiting('rush', now_s, 255), waiting('due', now_s, 100, now_s + 400.0),
+        waiting('not due', now_s, 100, now_s + DAY_S)])
+    assert served(backlog, now_s, 6) == ['rush', 'high', 'another high', 'due', 'wave0', 'wave1']
+
+
+def test_every_eleventh_start_goes_to_the_oldest_order_even_if_one_can_never_start():
+    backlog = Backlog(lambda order: Lane(0), [
+        waiting('stuck', 0), *(waiting(f'wave{n}', 1 + n) for n in range(5)),
+        *(waiting(f'rush{n}', DAY_S, 255) for n in range(40))])
+    order_ids = served(backlog, DAY_S, 35)
+    assert {at: one for at, one in enumerate(order_ids) if 'wave' in one} == {
+        20: 'wave0', 31: 'wave1'}
 
 
 def test_it_tells_how_many_orders_go_before_one_and_how_many_only_since_they_are_due():

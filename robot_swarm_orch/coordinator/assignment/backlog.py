@@ -7,15 +7,16 @@ A `Lane` is what an order asks of a robot: where it begins, and what the robot m
 Orders of one lane differ by urgency alone. Ages, priorities and deadlines stand in arrays: who is
 most urgent is found anew in each decision without a look at any order's record.
 
-How urgent an order is, is a bonus in seconds of travel. It grows with the order's age without
-bound, so no order starves; each step of priority is worth so much waiting; a deadline adds
-more the less time is left, up to a bound; and an order that has to begin now, or an appointment is
-missed, goes before all that have not waited for a day.
+Urgency is a bonus in seconds of travel, for an order's age and its level. Priority raises the
+level, and so do a near deadline and a due appointment. A higher level is more urgent than a lower
+one of any age (`head_starts.py`). To prevent starvation, the oldest order is promoted above all
+priorities and deadlines whenever `OVERTAKES` orders have started thanks to their head start.
 """
 
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
 import numpy as np
+from robot_swarm_orch.coordinator.assignment.head_starts import HeadStarts
 from robot_swarm_orch.domain.orders import NORMAL_PRIORITY, OrderKind
 
 AGE_WEIGHT = 0.5
@@ -30,9 +31,19 @@ DEADLINE_HORIZON_S = 600.0
 DEADLINE_WEIGHT = 1.0
 """Seconds of waiting that each second below this horizon is worth, until the deadline."""
 
+LATE_S = 120.0
+"""Seconds of waiting that a missed deadline is worth: less than a high priority."""
+
 APPOINTMENT_S = 86_400.0
 """Seconds of waiting that an appointment is worth, once its order has to begin."""
 
+OVERTAKES = 10
+"""Orders that start ahead of older ones, for each order that is promoted."""
+
+PATIENCE_S = 300.0
+"""Age below which no order is promoted [s]."""
+
+_HIGHEST_S = PRIORITY_S * 255 + DEADLINE_WEIGHT * DEADLINE_HORIZON_S
 _ROOM = 256
 _SPARE_LANES = 4096  # lanes without orders that are kept
 
@@ -42,13 +53,27 @@ def bonus_s(now_ms, now_s, placed_ms, priority, deadline_s, must_begin_s=np.inf)
     Return what waiting, priority, deadline and appointment of orders are worth [s of travel].
 
     now_ms: log time. now_s: ROS time, as deadlines are; 0: unknown. must_begin_s: ROS time from
-    which on an appointment hangs on the order. Numbers or arrays of them.
+    which on an appointment hangs on the order. Numbers or arrays of them. This is the bonus of an
+    order by itself; `Backlog.urgency_s` adds its head start.
     """
-    slack_s = np.minimum(np.maximum(deadline_s - now_s, 0.0), DEADLINE_HORIZON_S)
-    hurry_s = np.where((np.asarray(deadline_s) > 0.0) & (now_s > 0.0),
-                       DEADLINE_WEIGHT * (DEADLINE_HORIZON_S - slack_s), 0.0)
+    return AGE_WEIGHT * ((now_ms - placed_ms) / 1000.0
+                         + _level_s(now_s, priority, deadline_s, must_begin_s))
+
+
+def _level_s(now_s, priority, deadline_s, must_begin_s):
+    """Return what priority, deadline and appointment are worth [s of waiting]."""
+    slack_s = np.minimum(deadline_s - now_s, DEADLINE_HORIZON_S)
+    hurry_s = np.where(slack_s < 0.0, LATE_S, DEADLINE_WEIGHT * (DEADLINE_HORIZON_S - slack_s))
+    hurry_s = hurry_s * ((deadline_s > 0.0) & (now_s > 0.0))
     meet_s = np.where(now_s >= must_begin_s, APPOINTMENT_S, 0.0)
-    return AGE_WEIGHT * ((now_ms - placed_ms) / 1000.0 + PRIORITY_S * priority + hurry_s + meet_s)
+    return PRIORITY_S * priority + hurry_s + meet_s
+
+
+def _levels_and_ages_s(now_ms, now_s, since_ms, priority, deadline_s, must_begin_s, is_promoted):
+    """Return both for some orders. A promoted order passes appointments after about a day."""
+    age_s = (now_ms - since_ms) / 1000.0
+    level_s = _level_s(now_s, priority, deadline_s, must_begin_s)
+    return np.maximum(level_s, is_promoted * (_HIGHEST_S + age_s)), age_s
 
 
 class GroupPick(NamedTuple):
@@ -101,6 +126,17 @@ class Lane(NamedTuple):
         return pick_nodes(self.pick) if self.pick else (self.goal,) * (self.goal >= 0)
 
 
+class _Ranking:
+    """The age, head start and bonus of each waiting order at one moment."""
+
+    def __init__(self, now_ms, now_s, terms):
+        self.now_s = now_s
+        levels_s, self.ages_s = _levels_and_ages_s(now_ms, now_s, *terms)
+        self.head_starts = HeadStarts(levels_s, self.ages_s)
+        self.head_starts_s = self.head_starts.of(levels_s, self.ages_s)
+        self.bonuses_s = AGE_WEIGHT * (self.ages_s + levels_s + self.head_starts_s)
+
+
 class Backlog:
     """Waiting orders by lane; `lane_of(order)` says in which an OrderRecord belongs."""
 
@@ -111,7 +147,11 @@ class Backlog:
         self.version = 0  # counts changes
         self._numbers = {}
         self._ids, self._rows = [], {}
-        self._terms = np.zeros((4, _ROOM))  # placed_ms, priority, deadline_s, must_begin_s
+        # placed_ms, priority, deadline_s, must_begin_s, whether it is promoted
+        self._terms = np.zeros((5, _ROOM))
+        self._promoted = set()  # ids; they stay while their orders have a robot
+        self._overtakes = 0
+        self._ranked_at = self._ranking = None
         self._lane = np.zeros(_ROOM, dtype=np.int64)
         for order in orders:
             self.put(order)
@@ -141,7 +181,7 @@ class Backlog:
                 self._terms, self._lane = np.tile(self._terms, 2), np.tile(self._lane, 2)
         terms = inherited or order
         self._terms[:, row] = (order.placed_ms if since_ms is None else since_ms, terms.priority,
-                               terms.deadline_s, must_begin_s)
+                               terms.deadline_s, must_begin_s, order.order_id in self._promoted)
         self._lane[row] = self._number(self._lane_of(order))
 
     def drop(self, order_id) -> None:
@@ -159,6 +199,55 @@ class Backlog:
             self.lanes = [self.lanes[number] for number in used.tolist()]
             self._numbers = {lane: number for number, lane in enumerate(self.lanes)}
 
+    def promote(self, order_id) -> None:
+        """Put a waiting order above all priorities and deadlines, until `forget`."""
+        self.version += 1
+        self._promoted.add(order_id)
+        self._terms[4, self._rows[order_id]] = True
+
+    def forget(self, order_id) -> None:
+        """Forget the promotion of an order that has ended."""
+        self._promoted.discard(order_id)
+
+    def note_starts(self, order_ids, now_ms, now_s) -> None:
+        """Count the orders that start ahead of older ones, and promote the oldest in return."""
+        rows = [self._rows[order_id] for order_id in order_ids if order_id in self._rows]
+        if not rows:
+            return
+        ranking, is_promoted = self._rank(now_ms, now_s), self._terms[4, :len(self._ids)] > 0.0
+        overtakes = int(((ranking.head_starts_s[rows] > 0.0) & ~is_promoted[rows]).sum())
+        if not overtakes:
+            return
+        is_starving = (ranking.ages_s >= PATIENCE_S) & ~is_promoted
+        is_starving[rows] = False
+        starving = np.flatnonzero(is_starving)
+        if not len(starving):
+            self._overtakes = min(self._overtakes + overtakes, OVERTAKES - 1)
+            return
+        count, self._overtakes = divmod(self._overtakes + overtakes, OVERTAKES)
+        for row in starving[(-ranking.ages_s[starving]).argsort(kind='stable')[:count]].tolist():
+            self.promote(self._ids[row])
+
+    def _rank(self, now_ms, now_s):
+        """Return the _Ranking of all orders; a round computes it once, unless they change."""
+        if self._ranked_at != (self.version, now_ms, int(now_s)):
+            self._ranked_at = self.version, now_ms, int(now_s)
+            self._ranking = _Ranking(now_ms, now_s, self._terms[:, :len(self._ids)])
+        return self._ranking
+
+    def urgency_s(self, order_id, now_ms, now_s, since_ms, urgency) -> float:
+        """Return the bonus of an order that waits or has a robot; urgency: its `Urgency`."""
+        ranking = self._rank(now_ms, now_s)
+        level_s, age_s = _levels_and_ages_s(now_ms, ranking.now_s, since_ms, *urgency,
+                                            order_id in self._promoted)
+        return float(AGE_WEIGHT * (age_s + level_s + ranking.head_starts.of(level_s, age_s)))
+
+    def most_urgent_first(self, order_ids, now_ms, now_s) -> list:
+        """Return some ids of waiting orders, sorted by their bonus."""
+        bonuses_s, rows = self._rank(now_ms, now_s).bonuses_s, self._rows
+        return sorted(rows.keys() & order_ids,
+                      key=lambda order_id: (-bonuses_s.item(rows[order_id]), order_id))
+
     def lane(self, order_id):
         """Return the Lane of an order."""
         return self.lanes[self._lane[self._rows[order_id]]]
@@ -175,7 +264,7 @@ class Backlog:
 
     def pressing_lanes(self, now_s):
         """Return the Lanes with a raised priority, a near deadline or a due appointment."""
-        _, priority, deadline_s, must_begin_s = self._terms[:, :len(self._ids)]
+        _, priority, deadline_s, must_begin_s = self._terms[:4, :len(self._ids)]
         lane = self._lane[:len(self._ids)]
         is_pressing = (priority > NORMAL_PRIORITY) | (now_s >= must_begin_s) | (
             (deadline_s > 0.0) & (deadline_s - now_s < DEADLINE_HORIZON_S))
@@ -190,7 +279,7 @@ class Backlog:
 
     def of_highest_priority(self, count, without=()):
         """Return the ids of orders with the highest priority, but those in `without`."""
-        _, priority, _, _ = self._terms[:, :len(self._ids)]
+        priority = self._terms[1, :len(self._ids)]
         most = min(count + len(without), len(priority))
         rows = (-priority).argsort(kind='stable')[:most].tolist()
         return [order_id for order_id in map(self._ids.__getitem__, rows)
@@ -206,11 +295,12 @@ class Backlog:
 
         That is for a deadline or an appointment, without which they would come later.
         """
-        row, columns = self._rows[order_id], self._terms[:, :len(self._ids)]
-        urgent_s = bonus_s(now_ms, now_s, *columns)
-        patient_s = bonus_s(now_ms, now_s, *columns[:2], 0.0)
+        row, urgent_s = self._rows[order_id], self._rank(now_ms, now_s).bonuses_s
+        since_ms, priority, _, _, is_promoted = self._terms[:, :len(self._ids)]
         ahead = urgent_s > urgent_s[row]
-        return int(ahead.sum()), int((ahead & (patient_s <= urgent_s[row])).sum())
+        is_ahead_anyway = (is_promoted > 0.0) | (priority > priority[row]) | (
+            (priority == priority[row]) & (since_ms < since_ms[row]))
+        return int(ahead.sum()), int((ahead & ~is_ahead_anyway).sum())
 
     def look(self, now_ms, now_s, without=(), floor_s=None):
         """
@@ -223,7 +313,7 @@ class Backlog:
         if without:
             rows = np.delete(rows, [self._rows[order_id] for order_id in without
                                     if order_id in self._rows])
-        bonuses_s = bonus_s(now_ms, now_s, *self._terms.take(rows, axis=1))
+        bonuses_s = self._rank(now_ms, now_s).bonuses_s[rows]
         if floor_s is not None:
             lanes, lane_of = np.unique(self._lane[rows], return_inverse=True)
             floors_s = np.array([floor_s(self.lanes[lane]) for lane in lanes.tolist()])

@@ -72,7 +72,7 @@ class DeadEndLimits:
         return (*site, *{self._at[name]: None for name in places_left(order) if name in self._at})
 
     def count(self, urgency_s: Callable[[OrderRecord], float], charges_first: str = '') -> None:
-        """Begin a decision with the orders that have a robot; see `backlog.bonus_s`."""
+        """Begin a decision with the orders that have a robot; see `Backlog.urgency_s`."""
         self._under_way.clear()
         self._floors_s.clear()
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):

@@ -9,7 +9,7 @@ The queue follows the log, so that a round reads only the records of the orders 
 from typing import Collection, Dict, Iterable, List, Optional, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
-from robot_swarm_orch.coordinator.assignment.backlog import Backlog, bonus_s
+from robot_swarm_orch.coordinator.assignment.backlog import Backlog
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
 from robot_swarm_orch.coordinator.assignment.order_urgency import Urgencies
 from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
@@ -67,6 +67,7 @@ class OrderQueue:
     def ended(self, order_id: str, changed: Collection[str]) -> None:
         """Reconsider the orders that come after an ended one, unless they have `changed` too."""
         self.later.forget(order_id)
+        self.backlog.forget(order_id)
         followers = self._state.ties.followers.get(order_id)
         for follower in sorted(followers.difference(changed)) if followers else ():
             self.update(follower)
@@ -99,9 +100,13 @@ class OrderQueue:
 
     def urgency_s(self, order: OrderRecord) -> float:
         """Return the urgency bonus of an order, whether it waits or has a robot."""
-        return float(bonus_s(
-            self._view.now_ms, self._view.parts.ros_time(), self.later.since_ms(order),
-            *self.urgencies.of(order)))
+        return self.backlog.urgency_s(
+            order.order_id, self._view.now_ms, self._view.parts.ros_time(),
+            self.later.since_ms(order), self.urgencies.of(order))
+
+    def note_starts(self, order_ids: Iterable[str]) -> None:
+        """Take in the orders that get a robot in this round."""
+        self.backlog.note_starts(order_ids, self._view.now_ms, self._view.parts.ros_time())
 
     def why_crowded(self, order: OrderRecord) -> Optional[str]:
         """Return for which dead end a waiting order is held back."""
@@ -122,8 +127,8 @@ class OrderQueue:
         """Return the held orders to check now: the most urgent, and the next of the others."""
         self._next += _HELD_AT_ONCE
         if self._next >= len(self._ranked):
-            live, self._next = self._state.live, _HELD_AT_ONCE
-            self._ranked = sorted(self.held, key=lambda order_id: (
-                -self.urgencies.priority(live[order_id]), live[order_id].placed_ms, order_id))
+            self._next = _HELD_AT_ONCE
+            self._ranked = self.backlog.most_urgent_first(
+                self.held, self._view.now_ms, self._view.parts.ros_time()) if self.held else []
         return self.oldest_first(self.held.intersection(
             self._ranked[:_HELD_AT_ONCE] + self._ranked[self._next:self._next + _HELD_AT_ONCE]))

@@ -73,7 +73,7 @@ class TripSchedule:
 
     def __init__(self, view: Availability, rules: Eligibility,
                  urgency_s: Callable[[OrderRecord], float]):
-        """Start without trips; urgency_s: see `backlog.bonus_s`."""
+        """Start without trips; urgency_s: see `Backlog.urgency_s`."""
         self._view, self._parts, self._state = view, view.parts, view.state
         self._lanes, self._rules, self._urgency_s = view.parts.units.single_lanes, rules, urgency_s
         self._known: Optional[Dict[str, Tuple[OrderRecord, _Trip]]] = None

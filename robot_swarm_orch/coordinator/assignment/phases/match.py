@@ -60,8 +60,7 @@ class _Offers:
             return [] if any(view.state.keeper.enrolled) else [
                 events.OrderHeld(order.order_id, '') for order in orders]
         # Only as many are let go as a place group has places, so the most urgent come first.
-        priority = self._queue.urgencies.priority
-        orders.sort(key=lambda order: -priority(order) * bool(order.place_groups))
+        orders.sort(key=lambda order: -self._queue.urgency_s(order) if order.place_groups else 0.0)
         proposals = []
         for order in self._fleet.time.in_rotation(orders):
             if why_not := self._places.destination(order, trial).why_not:
@@ -305,6 +304,7 @@ class MatchNearest(Phase):
 def _outcome(phase: Phase, round_: Round, offers: _Offers) -> Proposals:
     """Return the events that hold and start the offered orders."""
     proposals = list(offers.holds)
+    phase.fleet.queue.note_starts(order.order_id for order in offers.given.values())
     for robot, order in offers.given.items():
         why = OrderReason.NAMED_ROBOT() if order.only_robot else offers.whys[order.order_id]
         proposals += phase.view.parts.containment.call(
