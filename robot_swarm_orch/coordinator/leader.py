@@ -77,7 +77,8 @@ class Leader:
 
     The replica keeps `voters` up to date, and what the oldest release among the members can read:
     with `has_group_id`, next holders and mileage; with `is_upgraded`, the events of
-    `state/recalls.py`; with `may_store_codes`, the reasons of `state/stored_reasons.py`.
+    `state/recalls.py`; with `may_store_codes`, the reasons of `state/stored_reasons.py`; with
+    `may_bind_sequences`, the event of `state/sequence_binding.py`.
     """
 
     def __init__(self, parts: Context, state: FleetState, term: int, now_s: float):
@@ -87,6 +88,7 @@ class Leader:
         self.state, self.keeper, self.term = state, state.keeper, term
         self.node_id, self.voters, self.ros_time = config.node_id, config.voters, parts.ros_time
         self.has_group_id = self.is_upgraded = self.may_store_codes = False
+        self.may_bind_sequences = False
         self.since_index, self._since_ms, self._since_s = state.index, state.time_ms, now_s
         self._in_flight = 0  # the index of the last batch of decisions
         self.traffic_tick = TrafficTick(config.traffic_period_s, now_s)
@@ -279,7 +281,8 @@ class Leader:
         """Return the events that keep the state small, and have it compared."""
         return self._housekeeping.due(now_ms, may_log_mileage=self.has_group_id,
                                       may_store_codes=self.may_store_codes,
-                                      has_earlier_rules=bool(self.requests.earlier_members))
+                                      has_earlier_rules=bool(self.requests.earlier_members),
+                                      may_bind_sequences=self.may_bind_sequences)
 
     def log_time_ms(self, now_s: float) -> int:
         """Return the log time of a batch that is proposed now."""

@@ -123,7 +123,7 @@ class Replica:
         self._joins = config.join
         self.speakers = frozenset()
         self.outdated = self.earlier = frozenset()  # see `note_releases`
-        self._knows_ledger = self._knows_codes = None
+        self._knows_ledger = self._knows_codes = self._knows_binding = None
         self._begin()
         self._alarm, self._alarm_s = None, -inf
         self._tick_at_s = None
@@ -466,6 +466,8 @@ class Replica:
             self._leader.is_upgraded and self.earlier.isdisjoint(members.all)
             and self._all_members(self._knows_ledger))
         self._leader.may_store_codes = may_open_ledger and self._all_members(self._knows_codes)
+        self._leader.may_bind_sequences = (
+            self._leader.may_store_codes and self._all_members(self._knows_binding))
 
     def _all_members(self, known) -> bool:
         """Return whether all members know a feature; known: by member, None if all do."""
@@ -474,13 +476,17 @@ class Replica:
         return known is None or all(known.get(member, is_new) for member in self.raft.members.all)
 
     def note_releases(self, outdated: frozenset, earlier: frozenset, knows_ledger=None,
-                      knows_codes=None) -> None:
+                      knows_codes=None, knows_binding=None) -> None:
         """Take in which coordinators run earlier releases; see `Presence`."""
         if knows_codes is None and knows_ledger is not None:  # in doubt, they lack the later mark
             knows_codes = dict.fromkeys(knows_ledger, False)
-        releases = outdated, earlier, knows_ledger, knows_codes
-        if releases != (self.outdated, self.earlier, self._knows_ledger, self._knows_codes):
-            self.outdated, self.earlier, self._knows_ledger, self._knows_codes = releases
+        if knows_binding is None and knows_codes is not None:
+            knows_binding = dict.fromkeys(knows_codes, False)
+        releases = outdated, earlier, knows_ledger, knows_codes, knows_binding
+        if releases != (self.outdated, self.earlier, self._knows_ledger, self._knows_codes,
+                        self._knows_binding):
+            (self.outdated, self.earlier, self._knows_ledger, self._knows_codes,
+             self._knows_binding) = releases
             if self._leader is not None:
                 self._tell_members()
 

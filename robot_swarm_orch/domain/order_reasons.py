@@ -213,6 +213,7 @@ class OrderReason(Bar):
                          '{why}; {other:s}, {other_s:.0f} s away, got order {order:s}',
                          why=(RANKED,))
     NAMED_ROBOT = Need(NOBODY, INFO, 'the order names this robot')
+    BOUND_ROBOT = Need(NOBODY, INFO, 'this robot has begun the sequence')
     HAS_STRAY_LOAD = Need(NOBODY, INFO, 'it carries a load without an order')
     AHEAD_OF = Need(NOBODY, INFO, 'ahead of the less urgent order {order:s}')
     TAKEN_FROM = Need(NOBODY, INFO, 'taken from the less urgent order {order:s}')

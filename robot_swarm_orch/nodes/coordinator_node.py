@@ -348,7 +348,8 @@ class CoordinatorNode(Host):
                 self._replica.found_or_join(self._presence.hears_group(now_s))
                 self._replica.note_releases(self._presence.outdated, self._presence.earlier,
                                             self._presence.knows_ledger,
-                                            self._presence.knows_codes)
+                                            self._presence.knows_codes,
+                                            self._presence.knows_binding)
                 if not self._replica.raft.group_id:
                     self._replica.speakers = self._presence.speakers(now_s)
                 self._step(now_s)

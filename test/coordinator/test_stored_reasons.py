@@ -134,6 +134,9 @@ def test_a_member_of_0_3_0_is_told_from_one_that_stores_codes():
     own.hear(0.0, 'demo', 'c3', message[:3] + pack(unpack(message)[1:])[1:])
     assert own.knows_codes == {'c1': True, 'c2': True, 'c3': False}
     assert all(own.knows_ledger.values())
+    own.hear(0.0, 'demo', 'c4', message[:12] + pack(unpack(message)[2:])[1:])  # as 0.4.0 sends it
+    assert own.knows_codes['c4']
+    assert own.knows_binding == {'c1': True, 'c2': True, 'c3': False, 'c4': False}
 
 
 def test_the_coordinator_reads_no_sentence_of_an_order_or_device():

@@ -95,6 +95,8 @@ class OrderQueue:
         """Put an order into the backlog with its present cost and urgency."""
         rough, urgency = self._starts.energy.rough, self.urgencies.of(order)
         self.backlog.put(order, self.later.since_ms(order), urgency.must_begin_s, urgency)
+        if order.bound_robot:  # its robot resumes it before it starts anything else
+            self.backlog.promote(order.order_id)
         if self._starts.energy.rough != rough:
             self.outdated[order.order_id] = None
 

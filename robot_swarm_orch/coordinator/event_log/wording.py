@@ -285,6 +285,7 @@ _WORDS = {
     events.LostWorkChecked: lambda e: f'the work of {e.robot} before the restore is checked',
     events.LedgerOpened: lambda e: 'the load ledger is opened',
     events.ReasonCodesEnabled: lambda e: 'reasons are stored as codes from here on',
+    events.SequenceBindingEnabled: lambda e: 'a sequence keeps its robot from here on',
     events.DifferenceResolved: lambda e: f'{e.difference} of the stock is resolved' + (
         f': its load is at {e.place}' if e.place else ''),
     events.OrderRedirected: lambda e: (

@@ -29,13 +29,15 @@ class Housekeeping:
             self._digest_index = self._state.index
 
     def due(self, now_ms: int, *, may_log_mileage: bool, may_store_codes: bool,
-            has_earlier_rules: bool) -> List[object]:
+            has_earlier_rules: bool, may_bind_sequences: bool = False) -> List[object]:
         """Return the events to propose; the flags describe the oldest release in the cluster."""
         decided: List[object] = []
         if may_log_mileage:
             decided += self._containment.call('statistics', [], self.mileage.due, now_ms)
         if may_store_codes and not self._state.has_reason_codes:
             decided.append(events.ReasonCodesEnabled())
+        if may_bind_sequences and not self._state.binds_sequences:
+            decided.append(events.SequenceBindingEnabled())
         index, self._digest_index = self._digest_index, 0
         # Members with the earlier rules may differ about the affected orders, and would exit.
         if index and not (has_earlier_rules and affected_orders(self._state)):

@@ -286,7 +286,8 @@ class _Plan:
         elif rescue := rescue_of(order, place, now.state.free_id(order.order_id), 0):
             task = 'does the rest' if place == order.place('drop') else (
                 f'takes it to {order.present.drop}')
-            self.effects.append(f'The next free robot {task}, as order {rescue.order_id}. That '
+            robot = rescue.only_robot or 'The next free robot'
+            self.effects.append(f'{robot} {task}, as order {rescue.order_id}. That '
                                 f'replaces order {order.order_id}: do not submit it again.')
         else:
             self.effects.append(f'Order {order.order_id} ends as failed, with nothing left to do.')

@@ -45,7 +45,10 @@ _BOTH_MARKS = _MARK << (_MARK_SHIFT - RANDOM_BITS) | 0x2d02
 # version as a MessagePack uint 8 instead of a fixint, which earlier releases read as the same.
 _LEDGER_MARK = array_header(4) + bytes((0xcc, _VERSION))
 # Likewise, a release that stores reasons as codes encodes the boot id as an int 64, not a uint 64.
-_CODES_MARK = _LEDGER_MARK + b'\xd3'
+_INT_64 = b'\xd3'
+_CODES_MARK = _LEDGER_MARK + _INT_64
+# A release that binds sequences to their robots encodes its age as an int 64 too.
+_AGE_AT = len(_CODES_MARK) + 8
 
 
 def marked_boot_id(random_bits: int) -> int:
@@ -68,6 +71,7 @@ class Presence:
         self.earlier = frozenset()   # those that lacked either
         self.knows_ledger = {node_id: True}  # of each one that was heard; replaced, never changed
         self.knows_codes = {node_id: True}   # the same
+        self.knows_binding = {node_id: True}  # the same
         self._site_id, self._cluster_id, self._node_id = site_id, cluster_id, node_id
         self._boot_id = boot_id
         self._began_s = now_s
@@ -82,8 +86,9 @@ class Presence:
         if now_s < self._due_s:
             return None
         self._due_s = now_s + PERIOD_S
-        return _CODES_MARK + self._boot_id.to_bytes(8, 'big') + b''.join(map(pack, (
-            _ms(now_s - self._began_s), _ms(now_s - self._fleet_began_s))))
+        return (_CODES_MARK + self._boot_id.to_bytes(8, 'big')
+                + _INT_64 + _ms(now_s - self._began_s).to_bytes(8, 'big', signed=True)
+                + pack(_ms(now_s - self._fleet_began_s)))
 
     def may_speak(self, now_s: float) -> bool:
         """Return whether this one has listened for long enough, and need not give way."""
@@ -131,6 +136,8 @@ class Presence:
                             else self.earlier | {sender})
             self.knows_ledger = {**self.knows_ledger, sender: word.startswith(_LEDGER_MARK)}
             self.knows_codes = {**self.knows_codes, sender: word.startswith(_CODES_MARK)}
+            self.knows_binding = {**self.knows_binding, sender: (
+                self.knows_codes[sender] and word.startswith(_INT_64, _AGE_AT))}
             self._fleet_began_s = min(self._fleet_began_s, now_s - fleet_age_s)
 
     def _meet_double(self, now_s, boot_id, age_s):

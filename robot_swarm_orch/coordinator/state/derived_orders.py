@@ -22,6 +22,7 @@ def rescue_of(order: OrderRecord, place: str, order_id: str,
               time_ms: int) -> Optional[OrderRecord]:
     """Return the order that continues one whose load is at `place`; None if nothing is left."""
     legs = _later_legs(order)
+    bound_robot = order.bound_robot if legs and _may_load_robot(order) else ''
     if place not in (order.target, order.present.drop):
         legs = (_resumed_leg(order, place), *legs)
     if not legs:
@@ -31,7 +32,13 @@ def rescue_of(order: OrderRecord, place: str, order_id: str,
     spec = replace(order.spec, order_id=order_id, legs=legs, robot='', after=(), repeat='')
     if len(legs) == 1 and legs[0].kind == OrderKind.MOVE:
         spec = replace(spec, **vars(legs[0]), legs=())
-    return OrderRecord(spec, time_ms, place_groups=order.place_groups, is_rescue=True)
+    return OrderRecord(spec, time_ms, place_groups=order.place_groups, is_rescue=True,
+                       bound_robot=bound_robot)
+
+
+def _may_load_robot(order: OrderRecord) -> bool:
+    """Return whether an action or a person may put goods on the robot that the ledger misses."""
+    return any(leg.kind == OrderKind.ACT or leg.work.confirm for leg in order.legs)
 
 
 def keep_label(order: OrderRecord, rescue: OrderRecord) -> None:

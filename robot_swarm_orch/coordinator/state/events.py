@@ -621,6 +621,11 @@ class ReasonCodesEnabled:
     """All coordinators run 0.4.0 or later, so reasons are stored as codes from here on."""
 
 
+@stored(172)
+class SequenceBindingEnabled:
+    """All coordinators run 0.5.0 or later, so a sequence keeps its robot from here on."""
+
+
 @stored(101)
 class DifferenceResolved:
     """A person has checked a stock difference; place: where its missing load is, if anywhere."""

@@ -46,7 +46,6 @@ class FlatOrder:
     alternates: Tuple[str, ...]
     places: Tuple[str, ...]
     legs: Tuple[Leg, ...]
-    only_robot: str
     load_mass_kg: float
     tools: Tuple[str, ...]
     client: str
@@ -56,6 +55,12 @@ class FlatOrder:
     appointment_s: float
     repeat: str
     work: Work
+    spec: OrderSpec
+
+    @property
+    def only_robot(self) -> str:
+        """Return the robot that the order names, '' if none."""
+        return self.spec.robot
 
 
 for _name in _IN_SPEC.keys() & FlatOrder.__annotations__.keys():

@@ -26,6 +26,7 @@ class BaseFleet(Protocol):
     index: int
     time_ms: int
     has_reason_codes: bool
+    binds_sequences: bool
 
     @property
     def live(self) -> Dict[str, OrderRecord]:

@@ -15,7 +15,7 @@ from typing import Iterable
 
 from robot_swarm_orch.coordinator.state import (
     alarms, commands, destinations, earlier_rules, events, lost_period, order_acts, recalls,
-    renaming, robot_events, saga, site_versions)
+    renaming, robot_events, saga, sequence_binding, site_versions)
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.failures import Failures, take_note
@@ -41,7 +41,8 @@ DIGEST_EVERY = 256
 
 _DIGESTS_KEPT = 8
 _DIGEST_WAITING = 1000
-_VERSION = 9
+_VERSION = 10
+_VERSION_WITHOUT_BINDING = 9
 _VERSION_WITH_SENTENCES = 8
 _VERSION_NOT_RESTORED = 7
 _VERSION_WITHOUT_LEDGER, _VERSION_WITHOUT_HEIRS, _VERSION_WITHOUT_ALARMS = 6, 5, 4
@@ -62,7 +63,8 @@ class FleetState(OrderBook):
     `engaged` (ids of the other live orders: seldom more than there are robots), `due`
     (robots to which a command is to be sent), `slots`, `pauses`, `alarms`, `ties`, `versions` (of
     the site), `done`, `failed`, `cancelled` (counts), `failures`, `index`, `time_ms`,
-    `lost_period` (None unless the fleet was restored), `has_reason_codes` (`stored_reasons.py`).
+    `lost_period` (None unless the fleet was restored), `has_reason_codes` (`stored_reasons.py`),
+    `binds_sequences` (`sequence_binding.py`).
     """
 
     def __init__(self):
@@ -83,6 +85,7 @@ class FleetState(OrderBook):
         self.failures = Failures()
         self.lost_period = None
         self.has_reason_codes = False
+        self.binds_sequences = False
         self.done = 0
         self.failed = 0
         self.cancelled = 0
@@ -257,8 +260,10 @@ class FleetState(OrderBook):
     @property
     def _version(self) -> int:
         """Return the format to write: the former one while nothing needs the new."""
-        if self.has_reason_codes:
+        if self.binds_sequences:
             return _VERSION
+        if self.has_reason_codes:
+            return _VERSION_WITHOUT_BINDING
         if self.lost_period:
             return _VERSION_WITH_SENTENCES
         if self.ledger.is_open:
@@ -304,6 +309,7 @@ class FleetState(OrderBook):
                                  'a newer release; install that release here too')
         state = cls()
         state.has_reason_codes = version > _VERSION_WITH_SENTENCES
+        state.binds_sequences = version > _VERSION_WITHOUT_BINDING
         (state.index, state.time_ms, state.done, state.failed, keeper, robots, live,
          waiting) = plain[:8]
         state.keeper = Keeper.from_plain(keeper)
@@ -364,6 +370,7 @@ _APPLY = {
     events.DependenciesRepaired: earlier_rules.repair,
     events.LedgerOpened: open_ledger,
     events.ReasonCodesEnabled: _enable_reason_codes,
+    events.SequenceBindingEnabled: sequence_binding.enable,
     events.AlarmRaised: alarms.begin,
     events.AlarmEnded: alarms.end,
     events.AlarmCovered: alarms.cover,

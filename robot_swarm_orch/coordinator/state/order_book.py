@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.state.load_places import note_step
 from robot_swarm_orch.coordinator.state.load_rules import why_not_pick
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
+from robot_swarm_orch.coordinator.state.sequence_binding import bind_if_begun
 from robot_swarm_orch.coordinator.state.stored_reasons import as_released, stored_form, typed
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.types import OrderKind, OrderStatus
@@ -201,6 +202,8 @@ class OrderBook:
         before, order.state = State(order.state), saga.next_state(State(order.state), event)
         order.reason = reason
         self._note_wait(order, event)
+        if self.binds_sequences:
+            bind_if_begun(order)
         self.touch(order, effects)
         if self.ledger.is_open:
             _forget_setbacks(order, before)

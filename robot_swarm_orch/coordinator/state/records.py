@@ -99,6 +99,7 @@ class OrderRecord(FlatOrder):
     was in its pick slot when it was placed without a load id, once another order has taken that.
     turn: of an order that follows a load (`load_following.py`), its number among all orders.
     has_freed_pick: its pick place is not kept for the load that it carries (`PickPlaceFreed`).
+    bound_robot: the robot that has begun a sequence, and must finish it (`sequence_binding.py`).
     """
 
     spec: OrderSpec
@@ -141,6 +142,7 @@ class OrderRecord(FlatOrder):
     meant_load: Optional[str] = None
     turn: int = 0
     has_freed_pick: bool = False
+    bound_robot: str = ''
 
     def __post_init__(self) -> None:
         """Give stored sentences of earlier releases their codes."""
@@ -156,6 +158,11 @@ class OrderRecord(FlatOrder):
         if self.has_reasons:
             self.reason, self.why, self.chosen = map(convert, (self.reason, self.why, self.chosen))
             self.drop_failure = self.drop_failure and convert(self.drop_failure)
+
+    @property
+    def only_robot(self) -> str:
+        """Return the only robot that may execute it, '' if any may."""
+        return self.bound_robot or self.spec.robot
 
     @property
     def present(self) -> Leg:

@@ -10,7 +10,8 @@ after arrival, and their sending is a state of its own. For a PICK it is the poi
 
 - Up to and including arrival at the pick place nothing has been touched. If the robot falls silent
   (SILENT), refuses, or fails, or a more urgent order takes it away (PREEMPTED), the order goes
-  back to WAITING at this leg, and another robot gets it. Legs that are done stay done.
+  back to WAITING at this leg, and another robot gets it. Legs that are done stay done. A sequence
+  that has begun waits for its own robot instead (`sequence_binding.py`).
 - From PICK_SENT on, silence proves nothing: the load may be on the robot. Only the robot's own
   word, or a person's, moves the order on. A pick that *failed* changed nothing: back to WAITING.
 - A pick or drop that the robot refused (it does not stand there, say) was not started: the robot

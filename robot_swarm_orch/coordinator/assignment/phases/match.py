@@ -306,7 +306,9 @@ def _outcome(phase: Phase, round_: Round, offers: _Offers) -> Proposals:
     proposals = list(offers.holds)
     phase.fleet.queue.note_starts(order.order_id for order in offers.given.values())
     for robot, order in offers.given.items():
-        why = OrderReason.NAMED_ROBOT() if order.only_robot else offers.whys[order.order_id]
+        why = offers.whys[order.order_id]
+        if order.only_robot:
+            why = OrderReason.NAMED_ROBOT() if order.spec.robot else OrderReason.BOUND_ROBOT()
         proposals += phase.view.parts.containment.call(
             _ONE_ORDER, [], phase.assign, round_, robot, order, why,
             offers.drops.get(order.order_id))
