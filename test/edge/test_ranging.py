@@ -122,6 +122,27 @@ def test_a_cover_that_was_there_at_the_start_is_found_by_its_share_its_width_or_
     assert min(Lidar(no_echo=('inf',)).speeds(70, motion=Motion(0.0, 1.0))) > 0.0
 
 
+def faults_in_turns(radps, late_scans):
+    """Turn there and back before open floor; yield the fault after each scan."""
+    lidar, rates = Lidar(no_echo=('inf',)), [0.0] * 10 + [radps] * 12 + [0.0] * 10 + [-radps] * 12
+    for step, rate in enumerate(rates + [0.0] * 5):
+        lidar.yaw = 0.1 * (sum(rates[:max(0, step + 1 - late_scans)]) - rate)
+        lidar.scan(np.cos(lidar.angles + lidar.yaw + 0.1 * rate) > 0.2, inf, Motion(0.0, rate))
+        yield lidar.sensor.fault
+
+
+def test_late_scans_in_fast_turns_do_not_make_open_floor_look_covered():
+    assert not any(faults_in_turns(2.5, late_scans=2))
+    assert list(faults_in_turns(4.0, late_scans=3))[-1] is None
+
+
+def test_a_passer_by_is_not_expected_where_the_lidar_saw_them_leave():
+    lidar = Lidar(aisle_m=4.0, no_echo=('inf',))
+    for y_m in np.arange(-2.0, 2.0, 0.05):
+        lidar.scan(motion=STANDSTILL, at=complex(1.5, y_m), width_m=0.6)
+    assert min(lidar.speeds(20, motion=Motion(0.0, 1.0))) > 0.0 and lidar.sensor.fault is None
+
+
 def test_a_box_that_is_lifted_from_open_floor_holds_the_robot_only_briefly():
     lidar = Lidar(aisle_m=3.0, no_echo=('inf',))
     lidar.speeds(20, at=0.5, width_m=0.4, motion=STANDSTILL)

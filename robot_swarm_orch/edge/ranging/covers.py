@@ -20,6 +20,7 @@ _BINS = 180
 _BIN_DEG = 360.0 / _BINS
 _DIRECTIONS = np.exp(2j * pi * np.arange(_BINS) / _BINS)
 _MEMORY_S = 0.5
+_LATE_S = 0.3  # the scans of a slow lidar still show a turn so long after it
 _STEADY = 0.6  # share of the recent scans in which a direction must have had an echo
 _RELIABLE = 0.7  # share of the lidar's range within which echoes do not fade
 _LOST_DEG = 24.0  # healthy lidars lose narrower sectors on dark and shiny surfaces
@@ -64,8 +65,9 @@ class CoverMonitor:
         self._model = model
         self._echo_share, self._echo_m = np.zeros(_BINS), np.zeros(_BINS)
         self._losses: List[_Loss] = []
-        self._now_s = self._heading_rad = self._turn_radps = 0.0
+        self._now_s = self._heading_rad = self._turn_radps = self._fastest_turn_s = 0.0
         self._expected = np.zeros(_BINS)  # by bearing: 1 at an echo, fading to 0
+        self._bearings = np.arange(_BINS)  # of each bin, as the robot is turned now
         self._missed_rad = np.zeros(_BINS)
         self.fault: Optional[str] = None
 
@@ -84,6 +86,9 @@ class CoverMonitor:
         silent_deg = np.bincount(bins[is_silent], minlength=_BINS) * beam_deg
         for sector in circular_runs(~has_echo, min(_LOST_DEG, model.no_echo_max_deg) / _BIN_DEG):
             lost = sector[(self._echo_share[sector] > _STEADY) & is_near[sector]]
+            # Beams that worked a moment ago find nothing there: the thing has moved on, or a late
+            # scan of a turn gave it a wrong bearing. Other beams must not be blamed for that.
+            self._expected[self._bearings[lost]] = 0.0
             self._note_loss(sector, lost, before_m)
             if fault := self._fault_of(silent_deg[sector], self._missed_rad[sector]):
                 is_covered[sector], self.fault = True, fault
@@ -106,9 +111,12 @@ class CoverMonitor:
                         if self._now_s < loss.until_s and not loss.is_over()]
         turn_rad = motion.yaw_rate_radps * passed_s
         self._heading_rad += turn_rad
-        self._turn_radps = max(abs(motion.yaw_rate_radps),
-                               self._turn_radps * exp(-passed_s / _MEMORY_S))
+        if self._now_s > self._fastest_turn_s + _LATE_S:
+            self._turn_radps *= exp(-passed_s / _MEMORY_S)
+        if abs(motion.yaw_rate_radps) >= self._turn_radps:
+            self._turn_radps, self._fastest_turn_s = abs(motion.yaw_rate_radps), self._now_s
         bearings = (np.arange(_BINS) + round(degrees(self._heading_rad) / _BIN_DEG)) % _BINS
+        self._bearings = bearings
         self._expected -= passed_s * (1.0 / _KNOWN_S + abs(motion.speed_mps) / _KNOWN_M)
         if is_dense:
             self._missed_rad += turn_rad * (self._expected[bearings] > 0.0)
