@@ -104,7 +104,7 @@ class WorldOptions:
         'slowly as they drive [m]', 0.0, 1.0)
     ordinary_day: float = ordinary_day_param()
     day_ends_s: float = param(
-        0.0, 'when the ordinary day ends and the floor is cleared; 0: never [s]', 0.0, 1e9)
+        0.0, 'when the ordinary day ends and its visitors leave; 0: never [s]', 0.0, 1e9)
     track_forklifts: bool = param(False, 'send the positions of manual forklifts to the fleet')
     base: str = param(IDEAL, 'flaws of the bases and their localizers: ideal, typical or harsh')
 

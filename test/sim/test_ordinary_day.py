@@ -49,6 +49,10 @@ def history(world, seconds=40):
     return [world.step(0.2) or world.obstacles for _ in range(5 * seconds)]
 
 
+def gap_m(world, thing):
+    return np.hypot(thing.x_m - world.x[0], thing.y_m - world.y[0]) - thing.radius_m - 0.75
+
+
 def test_an_hour_has_sixty_stops_in_lanes_besides_boxes_and_passers_by():
     visits = an_hour(FloorPlan(SITE, ()))
     assert Counter((one.kind, bool(one.stay_s)) for one in visits if one.kind != 'box') == {
@@ -74,8 +78,9 @@ def test_a_visitor_makes_room_for_a_robot_that_is_set_down():
     first, *others = next(now for _ in range(500)
                           if len(now := world.step(0.2) or world.obstacles) > 2)
     world.set_down(0, Pose(first.x_m, first.y_m, 0.0))
-    assert first not in world.obstacles and set(others) & set(world.obstacles)
-    assert first.visit not in {one.visit for now in history(world, 5) for one in now}
+    beside, = (one for one in world.obstacles if one.visit == first.visit)
+    assert 0.2 < gap_m(world, beside) < 0.6 and set(others) & set(world.obstacles)
+    assert first.visit not in {one.visit for one in history(world, 5)[-1]}
 
 
 @pytest.mark.tier('commit')
@@ -87,15 +92,20 @@ def test_a_seed_gives_the_same_day_again_also_after_a_reset():
 
 
 @pytest.mark.tier('commit')
-def test_nobody_walks_into_a_robot_that_stands_in_the_lane():
-    gaps_m = [np.hypot(one.x_m - 8.0, one.y_m) - one.radius_m - 0.75
-              for things in history(busy_world(1), 120) for one in things]
-    assert 0.2 < min(gaps_m) < 0.6
+def test_nobody_walks_into_a_robot_or_comes_and_goes_near_it_and_all_leave_when_the_day_ends():
+    world = busy_world(1, day_ends_s=100.0)
+    seen = [{one.visit: gap_m(world, one) for one in things} for things in history(world, 120)]
+    assert 0.2 < min(gap for gaps in seen for gap in gaps.values()) < 0.6
+    assert min({**before, **after}[visit] for before, after in zip(seen, seen[1:])
+               for visit in before.keys() ^ after.keys()) >= 3.0
+    assert seen[505] and not seen[-1]
 
 
-def test_the_floor_is_cleared_when_the_day_ends():
-    seen = history(busy_world(1, day_ends_s=20.0))
-    assert seen[95] and not any(seen[105:])
+def test_a_forklift_that_robots_have_closed_in_between_racks_still_leaves():
+    plan = FloorPlan(load_site({**LINE, 'racks': [[-5, 1, 25, 2], [-5, -2, 25, -1]]}), ())
+    zones = RobotZones(np.array([4 + 0j, 8 + 0j]), np.zeros(2), np.full(2, 0.75))
+    goal = zones.exit_path(6 + 0j, 0.6, plan)[-1]
+    assert abs(goal.imag) > 3.0 and not zones.is_near(goal, 0.6)
 
 
 @pytest.mark.parametrize('stop_m, phase', [(0.0, Phase.STAYING), (2.0, Phase.EXPECTED)])

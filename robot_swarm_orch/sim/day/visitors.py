@@ -4,14 +4,15 @@
 Moves the people and forklifts of an ordinary day among the robots.
 
 Nobody steps into a robot or its stopping distance, and nobody jumps out of a robot's way. So a
-contact is always the robot's fault.
+contact is always the robot's fault. Nobody appears or disappears near a robot either: visitors
+walk in from farther away, and walk off again.
 """
 
 from cmath import phase
 from enum import auto, Enum
 from math import inf
 from random import Random
-from typing import Callable, List, NamedTuple, Sequence, Tuple
+from typing import Callable, List, NamedTuple, Sequence, Tuple, Union
 
 import numpy as np
 from robot_swarm_orch.sim.day.floor_plan import FloorPlan
@@ -22,6 +23,10 @@ _MARGIN_M = 0.25   # that visitors keep from a robot's stopping distance
 _PATIENCE_S = 2.0  # for a robot in the way, before a visitor turns back
 _ENTRY_S = 5.0     # for a free path, before a visitor takes only the end of it
 _RETRY_S = 1.0
+_NEAR_M = 3.0      # from a robot's body; beyond that, visitors may appear and disappear
+_CARRY_MPS = 1.2   # of a box that is taken away
+# Straight paths from a point, by direction: 12 m long, with a sample every 0.25 m.
+_RAYS = np.outer(np.exp(2j * np.pi * np.arange(16) / 16), np.arange(0.25, 12.1, 0.25))
 
 
 class RobotZones(NamedTuple):
@@ -31,7 +36,7 @@ class RobotZones(NamedTuple):
     stops: np.ndarray
     radii_m: np.ndarray
 
-    def touched_by(self, point: complex, radius_m: float) -> np.ndarray:
+    def touched_by(self, point: Union[complex, np.ndarray], radius_m: float) -> np.ndarray:
         """Return for each robot whether a circle is too near; round zones allow for bends."""
         return (np.abs(self.centers + 0.5 * self.stops - point)
                 < 0.5 * np.abs(self.stops) + self.radii_m + (radius_m + _MARGIN_M))
@@ -42,6 +47,27 @@ class RobotZones(NamedTuple):
                    for index in self.touched_by(end, radius_m).nonzero()[0]
                    for point in (self.centers[index], self.centers[index] + self.stops[index]))
 
+    def is_near(self, point: complex, radius_m: float) -> bool:
+        """Return whether a circle is too near to a robot to appear or disappear."""
+        return bool((np.abs(self.centers - point) < self.radii_m + radius_m + _NEAR_M).any())
+
+    def exit_path(self, start: complex, radius_m: float, plan: FloorPlan) -> List[complex]:
+        """
+        Return the points of a short straight path away from all robots; none if they close it in.
+
+        It is on free floor if possible. Otherwise it leads through a door that the map lacks.
+        """
+        points = (start + _RAYS)[:, :, None]
+        away_m = np.abs(points - self.centers)
+        is_far = (away_m > self.radii_m + radius_m + _NEAR_M).all(axis=2)
+        is_barred = ((away_m < np.abs(start - self.centers))
+                     & self.touched_by(points, radius_m)).any(axis=2)
+        is_goal = is_far & ~np.logical_or.accumulate(is_barred, axis=1)
+        paths = sorted((ray[:goals.argmax() + 1, 0].tolist()
+                        for ray, goals in zip(points, is_goal) if goals.any()), key=len)
+        on_floor = (path for path in paths if plan.farthest(start, path[-1], radius_m) == path[-1])
+        return next(on_floor, paths[0] if paths else [])
+
 
 class Phase(Enum):
     """How far a visit has come."""
@@ -51,7 +77,7 @@ class Phase(Enum):
     RETREATING = auto()  # a robot was in the way: the visitor will come again
     STAYING = auto()
     LEAVING = auto()
-    RETURNING = auto()   # a robot was in the way: the visitor leaves the way it came
+    RETURNING = auto()   # the visitor leaves the way it came, or straight away from the robots
     GONE = auto()
 
 
@@ -75,21 +101,46 @@ class Visitor:
     def step(self, now_s: float, dt: float, zones: RobotZones, plan: FloorPlan) -> None:
         """Go on with the visit for `dt` seconds."""
         if self.phase is Phase.EXPECTED:
-            self._enter(now_s, zones)
+            self._enter(now_s, zones, plan)
         elif self.phase is Phase.STAYING:
-            self.phase = Phase.LEAVING
-            self._ahead += self.visit.departure[1:]
+            self.leave()
         elif self._ahead and self._blocked_s < _PATIENCE_S:
             self._walk(dt, zones)
         else:
-            self._end_path(now_s, plan)
+            self._end_path(now_s, zones, plan)
 
-    def _enter(self, now_s: float, zones: RobotZones) -> None:
+    def leave(self) -> None:
+        """End the visit now, and begin to walk off."""
+        self.until_s = 0.0
+        if self.phase is Phase.EXPECTED:
+            self.phase = Phase.GONE
+        elif self.phase is Phase.STAYING:
+            self.phase = Phase.LEAVING
+            self._ahead += self.visit.departure[1:]
+        elif self.phase is Phase.ARRIVING:
+            self.phase, self._ahead = Phase.RETURNING, self._behind[::-1]
+        elif self.phase is Phase.RETREATING:
+            self.phase = Phase.RETURNING
+
+    def stand_back(self, zones: RobotZones, plan: FloorPlan) -> None:
+        """Stand beside a robot that was carried to this spot, and walk off from there."""
+        radius_m = self.visit.radius_m
+        path = zones.exit_path(self.at, radius_m, plan)
+        beside = next((point for point in path if not zones.touched_by(point, radius_m).any()),
+                      self.at)
+        self._place(beside, phase(beside - self.at))
+        self.phase, self.until_s, self._ahead = Phase.RETURNING, 0.0, path[-1:]
+
+    def _enter(self, now_s: float, zones: RobotZones, plan: FloorPlan) -> None:
         path = self.visit.arrival
         taken = [index for index, point in enumerate(path)
                  if zones.touched_by(point, self.visit.radius_m).any()]
         if taken:  # a robot that rests on the path must not keep the visitor away for good
             path = path[taken[-1] + 1:] if now_s > self.visit.due_s + _ENTRY_S else ()
+        if path and zones.is_near(path[0], self.visit.radius_m):
+            # A box has no path to come along, so it is put down when the robots have gone.
+            outside = self.visit.speed_mps and zones.exit_path(path[0], self.visit.radius_m, plan)
+            path = (outside[-1], *path) if outside else ()
         if not path:
             self.until_s = now_s + _RETRY_S
         else:
@@ -97,7 +148,7 @@ class Visitor:
             self._place(path[0], phase(path[-1] - path[0]))
 
     def _walk(self, dt: float, zones: RobotZones) -> None:
-        vector, step_m = self._ahead[0] - self.at, self.visit.speed_mps * dt
+        vector, step_m = self._ahead[0] - self.at, (self.visit.speed_mps or _CARRY_MPS) * dt
         arrives = abs(vector) <= step_m
         end = self._ahead[0] if arrives else self.at + vector * step_m / abs(vector)
         if not zones.allow_step(self.at, end, self.visit.radius_m):
@@ -108,7 +159,7 @@ class Visitor:
         if arrives:
             self._behind.append(self._ahead.pop(0))
 
-    def _end_path(self, now_s: float, plan: FloorPlan) -> None:
+    def _end_path(self, now_s: float, zones: RobotZones, plan: FloorPlan) -> None:
         """Begin the next phase, at the end of a path or before a robot that stays in the way."""
         is_blocked, self._blocked_s = bool(self._ahead), 0.0
         if self.phase is Phase.ARRIVING:
@@ -116,10 +167,15 @@ class Visitor:
                 self.phase, self.until_s = Phase.STAYING, now_s + self.visit.stay_s
             else:
                 self.phase, self._ahead = Phase.RETREATING, self._behind[::-1]
-        elif self.phase is Phase.RETREATING:
-            self.phase, self.until_s = Phase.EXPECTED, now_s + _RETRY_S
         elif self.phase is Phase.LEAVING and is_blocked:
             self.phase, self._ahead = Phase.RETURNING, self._behind[::-1]
+        elif zones.is_near(self.at, self.visit.radius_m):
+            self._ahead = zones.exit_path(self.at, self.visit.radius_m, plan)[-1:]
+            self.until_s = now_s if self._ahead else now_s + _RETRY_S
+            if self.phase is Phase.LEAVING:
+                self.phase = Phase.RETURNING
+        elif self.phase is Phase.RETREATING:
+            self.phase, self.until_s = Phase.EXPECTED, now_s + _RETRY_S
         else:
             self.phase, self.until_s = Phase.GONE, inf
 
@@ -146,14 +202,19 @@ class OrdinaryDay:
         return [one for one in self._visitors if one.phase is Phase.STAYING and one.visit.stay_s]
 
     def end(self) -> None:
-        """Clear the floor for good."""
-        self._visitors, self.obstacles, self._idle_until_s = [], (), inf
+        """Send everybody away, and let nobody else come."""
+        if self._drawn_until_s < inf:
+            self._drawn_until_s, self._idle_until_s = inf, 0.0
+            for visitor in self._visitors:
+                visitor.leave()
+            self._update()
 
     def make_room(self, zones: RobotZones, robot: int) -> None:
-        """Send those away who are in the zone of a robot that was just set down."""
-        self._visitors = [one for one in self._visitors if one.phase is Phase.EXPECTED
-                          or not zones.touched_by(one.at, one.visit.radius_m)[robot]]
-        self._update_obstacles()
+        """Let those stand back who are in the zone of a robot that was just set down."""
+        for one in self._on_floor():
+            if zones.touched_by(one.at, one.visit.radius_m)[robot]:
+                one.stand_back(zones, self.plan)
+        self._update()
 
     def step(self, now_s: float, dt: float, robot_zones: Callable[[], RobotZones]) -> None:
         """Move everybody on by `dt` seconds."""
@@ -165,13 +226,15 @@ class OrdinaryDay:
         for visitor in self._visitors:
             if now_s >= visitor.until_s:
                 visitor.step(now_s, dt, zones, self.plan)
-        self._visitors = [one for one in self._visitors if one.phase is not Phase.GONE]
-        self._update_obstacles()
-        self._idle_until_s = min([self._drawn_until_s, *(one.until_s for one in self._visitors)])
+        self._update()
 
-    def _update_obstacles(self) -> None:
-        self.obstacles = tuple(one.obstacle for one in self._visitors
-                               if one.phase is not Phase.EXPECTED)
+    def _on_floor(self) -> List[Visitor]:
+        return [one for one in self._visitors if one.phase is not Phase.EXPECTED]
+
+    def _update(self) -> None:
+        self._visitors = [one for one in self._visitors if one.phase is not Phase.GONE]
+        self.obstacles = tuple(one.obstacle for one in self._on_floor())
+        self._idle_until_s = min([self._drawn_until_s, *(one.until_s for one in self._visitors)])
 
     def _draw(self) -> None:
         """Add the next round, and drop those who have found no room for a whole round."""

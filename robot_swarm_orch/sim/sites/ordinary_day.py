@@ -10,7 +10,7 @@ from robot_swarm_orch.util.documents import Document
 
 FEATURE = 'ordinary_day'
 DAY_S = 180.0
-"""The floor is cleared after this time, and the limits for progress count from then."""
+"""The visitors leave after this time, and the limits for progress count from then."""
 
 _EVERY = 5
 _PER_MINUTE = 2.0  # generated runs are short
