@@ -120,6 +120,17 @@ def test_a_robot_stops_before_a_person(lidars, keys):
     assert 3.0 < run.fleet.world.x[0] < 4.5
 
 
+@pytest.mark.tier('commit')
+def test_a_scenario_places_a_pallet_that_only_a_3d_lidar_stops_for():
+    pallet = {'at': [4, 0], 'until_s': 9}
+    run = prepare('vlp16', obstacles=[pallet], duration_s=12)
+    run.advance(9.0)
+    assert run.fleet.world.v[0] == 0.0 and 'obstacle' in run.fleet.why('r001')
+    assert not run.finish().violations and run.fleet.world.v[0] > 0.0
+    result, _ = drive('microscan3', obstacles=[pallet])
+    assert 'r001 touches obstacle 1 (pallet)' in result.violations[0]
+
+
 def reading(lidars, *obstacles, **keys):
     fleet = prepare(lidars, **keys).fleet
     fleet.world.obstacles = obstacles
@@ -164,6 +175,8 @@ def test_verify_draws_profiles_and_faults():
     ('lds2', {}, "unknown profile 'lds2'.*lds02"),
     ('lds02 top', {}, "unknown position 'top'"),
     (['lds02', 'vlp16'], {}, 'two are at the center'),
+    ('vlp16', {'obstacles': [{'at': [4, 0], 'kind': 'palet'}]}, 'unknown kind.*pallet'),
+    ('vlp16', {'obstacles': [{'at': [4, 0], 'from_s': 2, 'until_s': 1}]}, 'later than'),
     ('lds02', {'lidar': False}, 'contradicts'),
     ([], {'lidar_parameters': {}}, 'needs lidars'),
     ('lds02', {'lidar_parameters': {'no_echo': 'none'}}, 'lidar_parameters: .*no_echo'),

@@ -107,6 +107,9 @@ def _draw_site(axes: 'Axes', result: Result) -> None:
         axes.plot(*ends.T, ':', color='#c62828', zorder=6)
         axes.plot(*ends[-1], '*', color='#c62828', markersize=14, zorder=6,
                   label=None if number else 'person')
+    for number, thing in enumerate(result.scenario.script.obstacles):
+        axes.plot(thing.x_m, thing.y_m, 'X', color='#c62828', markersize=10, zorder=6,
+                  label=None if number else 'obstacle')
     axes.plot([], [], 'o', color='grey', fillstyle='none', label='start')
     axes.plot([], [], 'o', color='grey', label='end')
     axes.legend(**_BESIDE)

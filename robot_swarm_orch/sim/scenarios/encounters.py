@@ -39,16 +39,16 @@ class EncounterLog(Observer):
     def observe(self) -> None:
         """Look at the world after a step."""
         world = self._fleet.world
-        people = [one for one in world.obstacles if one.visit is None]
+        placed = [one for one in world.obstacles if one.visit is None]
+        for number, thing in enumerate((one for one in placed if one.kind != 'person'), 1):
+            if thing.is_there(world.time_s):
+                self._note_contacts(f'obstacle {number} ({thing.kind})', self._gaps_m(thing))
+        people = [one for one in placed if one.kind == 'person']
         for number, person in enumerate(people, 1):
             name = f'person {number}'
             gaps_m = self._gaps_m(person)
             self._gap_m = min(self._gap_m, float(gaps_m.min()))
-            for index in np.flatnonzero(gaps_m <= 0.0):
-                if self._log_once(world.robots[index], f'touches {name}'):
-                    self.violations.append(
-                        f'{world.time_s:.1f} s: {world.robots[index]} touches {name} at '
-                        f'{abs(world.v[index]):.1f} m/s')
+            self._note_contacts(name, gaps_m)
             if person.walk is not None and world.time_s >= person.walk.began_s:
                 self._log_once(name, 'walks back' if world.time_s >= person.walk.leaves_s
                                else 'steps out')
@@ -56,6 +56,13 @@ class EncounterLog(Observer):
             for name in world.robots:
                 self._follow_camera(name)
                 self._follow_route(name)
+
+    def _note_contacts(self, name: str, gaps_m: np.ndarray) -> None:
+        world = self._fleet.world
+        for index in np.flatnonzero(gaps_m <= 0.0):
+            if self._log_once(world.robots[index], f'touches {name}'):
+                self.violations.append(f'{world.time_s:.1f} s: {world.robots[index]} touches '
+                                       f'{name} at {abs(world.v[index]):.1f} m/s')
 
     def _gaps_m(self, person: Obstacle) -> np.ndarray:
         """Return the gap between a person and each robot."""
@@ -91,7 +98,8 @@ class EncounterLog(Observer):
             return
         nodes, index = list(track.nodes), fleet.world.index_of[name]
         spots = np.array([one.walk.goal if one.walk else (one.x_m, one.y_m)
-                          for one in fleet.world.obstacles if one.visit is None])
+                          for one in fleet.world.obstacles
+                          if one.visit is None and one.kind == 'person'])
         reach_m = _LANE_M + fleet.world.radii_m[index]
         here = np.array([[fleet.world.x[index], fleet.world.y[index]]])
         if _distance_m(here, spots) < 2.0 * reach_m and not fleet.world.v[index] < STILL_MPS:

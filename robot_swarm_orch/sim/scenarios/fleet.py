@@ -59,7 +59,7 @@ class ScenarioFleet(SimFleet):
         for index, robot in enumerate(robots):
             if robot.battery is not None:
                 self.world.battery[index] = robot.battery
-        self.world.obstacles = self.script.people
+        self.world.obstacles = (*self.script.people, *self.script.obstacles)
         self.cameras: Optional['Cameras'] = None
         seeing = {one.name: one.config for one in robots if one.config.camera}
         if seeing:  # only then are OpenCV, ONNX Runtime and MuJoCo needed

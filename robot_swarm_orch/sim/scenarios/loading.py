@@ -19,6 +19,7 @@ from robot_swarm_orch.sim.scenarios.parse_events import (
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import check_vehicles, parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_lidars import LIDAR_FORM, LIDAR_KEYS
+from robot_swarm_orch.sim.scenarios.parse_obstacles import parse_obstacles
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
 from robot_swarm_orch.sim.scenarios.parse_pallets import PALLETS_FORM, parse_pallets
 from robot_swarm_orch.sim.scenarios.parse_people import parse_people
@@ -37,7 +38,8 @@ _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders'
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
          'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets', 'check_log',
          'relays', 'ordinary_day', *LIDAR_KEYS, 'coordinator_network', 'broker', 'disks',
-         'drift_ratio', 'epoch_s', 'watchdog_from_stamp', 'actors', 'faults', 'checks')
+         'drift_ratio', 'epoch_s', 'watchdog_from_stamp', 'actors', 'faults', 'checks',
+         'obstacles')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -98,7 +100,8 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     script = with_verification(top, site, Script(
         replace(options, pallets=pallets, vehicles=vehicles), robots, orders, events,
         parse_expectations(top, names, events, duration_s), parse_people(top, site), camera_model,
-        top.number('confirm_every_s', 0.0), recover_every_s, top.flag('check_log')))
+        top.number('confirm_every_s', 0.0), recover_every_s, top.flag('check_log'),
+        obstacles=parse_obstacles(top)))
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

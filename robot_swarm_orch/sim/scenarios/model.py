@@ -143,6 +143,7 @@ class Script:
     # No file can set these.
     leader: LeaderFactory = Leader
     planner: Optional[Planner] = None  # for the site and `options.robot`, if one exists already
+    obstacles: Tuple[Obstacle, ...] = ()  # those of the file's key
 
 
 @dataclass(frozen=True, eq=False)

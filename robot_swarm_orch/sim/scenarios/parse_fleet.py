@@ -68,7 +68,8 @@ def parse_fleet(top: Section, site: Site) -> Tuple[FleetOptions, Tuple[RobotSetu
 
 def _depends_on_timing(top: Section, robots: Tuple[RobotSetup, ...]) -> bool:
     """Return whether what happens within one control period may matter to a scenario."""
-    return (any(map(top.values.get, ('events', 'people', 'network', 'coordinator', 'actors')))
+    keys = ('events', 'people', 'obstacles', 'network', 'coordinator', 'actors')
+    return (any(map(top.values.get, keys))
             or 'base' in top.section('world', _WORLD_KEYS)
             or any('by_s' in expected for expected in top.items('expect', None))
             or any(key in top.section('robot', _FLEET_KEYS) for key in _SHARED)

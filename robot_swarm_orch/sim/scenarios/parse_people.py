@@ -39,9 +39,9 @@ def _at_other_levels(person: Obstacle, site: Site) -> List[Obstacle]:
 
 
 def _person(section: Section) -> Obstacle:
-    start, walk = _point(section, 'at'), None
+    start, walk = point_of(section, 'at'), None
     if any(key in section for key in ('walks_to', 'trigger_m', 'stay_s', 'speed_mps')):
-        values = (_point(section, 'walks_to'), section.number('trigger_m', 6.0, 0.1, FAR_M),
+        values = (point_of(section, 'walks_to'), section.number('trigger_m', 6.0, 0.1, FAR_M),
                   section.number('stay_s', 10.0), section.number('speed_mps', SPEED_MPS, 0.1, 5.0))
         with section.locating():
             walk = Walk(start, *values)
@@ -49,7 +49,8 @@ def _person(section: Section) -> Obstacle:
                     is_hidden_from_lidar=section.flag('hidden_from_lidar'))
 
 
-def _point(section: Section, key: str) -> Point:
+def point_of(section: Section, key: str) -> Point:
+    """Return the value of a key that is `[x, y]`."""
     value = section.values.get(key)
     if not (isinstance(value, list) and len(value) == 2 and all(
             type(one) in (int, float) and abs(one) < FAR_M for one in value)):
