@@ -120,3 +120,13 @@ def test_work_on_an_order_that_may_be_for_later_is_progress(speed_mps, is_found)
         checker.feed(time_s, {'waits': 0, 'other': 1}, [],
                      [Body((speed_mps * time_s, 0.0), 0.5, 'other')], later=['other'])
     assert checker.unlisted == ['waits'] and bool(checker.violations) == is_found
+
+
+@pytest.mark.tier('commit')
+def test_the_clean_up_does_not_restart_a_blind_robot_whose_row_asks_for_cleaning():
+    site = {**BURIED['site'], 'deep_lanes': {}, 'racks': [[-4, -3, 9, -2], [-4, -2, -3, 5]]}
+    result = run_scenario(load_scenario({
+        **BURIED, 'site': site, 'lidars': 'rplidar_a1', 'ordinary_day': 0.01, 'duration_s': 20,
+        'events': [{'at_s': 1, 'cover_lidar': 'r1'}], 'actors': {'clean_up_from_s': 5}}))
+    assert not [event for event in result.events if event.text.startswith('kill')]
+    assert 'not_settled' in result.violations[0]

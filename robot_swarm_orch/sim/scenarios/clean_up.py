@@ -1,23 +1,31 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Takes back what the random operator has left in the fleet's way, as scenario events."""
+"""
+Takes back what the random operator has left in the fleet's way, as scenario events.
+
+Beyond that, it does only what the fleet asks of a person, on its list or in its recovery plan. Any
+other help would hide a fleet that cannot go on by itself, and does not say so.
+"""
 
 from collections import Counter
-from typing import Iterator
+from typing import Dict, Iterator
 
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.lane_stock import is_enclosed, occupied
 from robot_swarm_orch.domain import recovery
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.recovery import Incident, PlanRecovery
-from robot_swarm_orch.domain.robot_reasons import SafetyDetail
+from robot_swarm_orch.operations.attention.listing import rows_of
+from robot_swarm_orch.operations.attention.row import Row
+from robot_swarm_orch.operations.insight.cause_table import Why
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
-from robot_swarm_orch.types import Safety
 from robot_swarm_orch.util.documents import Document
 
 _ROUNDS_TO_RETURN = 4  # a robot that still needs recovery after so many rounds is taken away
 _RESTART_S = 1.0
+_ASK_FOR_RESTART = (Why.SCAN_REMEMBERED.name, Why.WAY_REMEMBERED.name)
+_ASK_FOR_CHARGE = ('battery', Why.BATTERY.name, Why.NEARLY_EMPTY.name)
 
 
 class CleanUp:
@@ -27,6 +35,7 @@ class CleanUp:
         """Begin before the first round."""
         self._fleet, self._has_begun = fleet, False
         self._rounds: Counter[str] = Counter()  # in which each robot has needed recovery
+        self._listed_s: Dict[str, float] = {}  # since when each row is on the list
 
     def events(self, leader: Replica) -> Iterator[Document]:
         """Yield the events of one round."""
@@ -35,11 +44,8 @@ class CleanUp:
             yield {'release': FLEET}
             for name, robot in self._fleet.robots.items():
                 yield from ({'release': name}, {'reconnect': name})
-                if robot.agent is None:
+                if robot.agent is None:  # the operator has killed it
                     yield {'restart': name}
-                elif self._fleet.world.day is not None and _is_blind(robot.agent.safety):
-                    # Visitors vanish when the day ends, which a robot takes for a covered lidar.
-                    yield {'kill': name, 'for_s': _RESTART_S}
         yield from ({'send': command} for command in _reopenings(leader))
         for name, order in leader.state.live.items():
             if wait := wait_in(leader.state.status_of(order, leader.term).reason):
@@ -47,10 +53,25 @@ class CleanUp:
         for incident in leader.plan_recovery(PlanRecovery()).incidents:
             if incident.kind in recovery.ROBOT_KINDS and (incident.node >= 0 or incident.order_id):
                 yield from self._recover(incident)
-        for name, robot in self._fleet.robots.items():
-            if robot.agent is not None and (self._fleet.world.battery[robot.index] <= 0.0
-                                            or _is_walled_in(name, leader)):
-                yield {'kill': name}
+        now_s, rows = self._fleet.now_s, rows_of(self._fleet.picture())
+        self._listed_s = {row.row_id: self._listed_s.get(row.row_id, now_s) for row in rows}
+        for row in rows:
+            if now_s >= self._listed_s[row.row_id] + row.delay_s:  # only then is it shown
+                yield from self._help(row, leader)
+
+    def _help(self, row: Row, leader: Replica) -> Iterator[Document]:
+        """Do what a row of the list asks for its robots."""
+        fleet = self._fleet
+        for name in row.robots:
+            robot = fleet.robots.get(name)
+            if robot is None or robot.agent is None:
+                continue
+            if row.code in _ASK_FOR_RESTART:
+                yield {'kill': name, 'for_s': _RESTART_S}
+            elif row.code in _ASK_FOR_CHARGE and fleet.world.battery[robot.index] <= 0.0:
+                yield {'kill': name}  # it is taken away to be charged
+            elif place := _load_that_walls_in(name, leader):
+                yield {'send': {'vacate': {'place': place}}}
 
     def _recover(self, incident: Incident) -> Iterator[Document]:
         name, answers = incident.robot, {}
@@ -67,11 +88,6 @@ class CleanUp:
             if incident.load_choices:
                 answers['load_is'] = recovery.GONE if incident.load_id else recovery.DONE
             yield {'send': {'recover': {'robot': name, **answers}}}
-
-
-def _is_blind(safety: Safety) -> bool:
-    return (safety.speed_limit_mps == 0.0
-            and SafetyDetail.read(safety.detail).code is SafetyDetail.SCAN_BLIND)
 
 
 def _reopenings(leader: Replica) -> Iterator[Document]:
@@ -91,8 +107,13 @@ def _reopenings(leader: Replica) -> Iterator[Document]:
             'edges': [f'{names[a]}-{names[b]}' for a, b in sorted(keeper.shut_edges)]}}
 
 
-def _is_walled_in(robot: str, leader: Replica) -> bool:
+def _load_that_walls_in(robot: str, leader: Replica) -> str:
+    """Return the place of the outermost load if loads shut a robot in a deep lane, else ''."""
     keeper = leader.state.keeper
-    return any(keeper.names[number] == robot and (lane := leader.site.deep_lane_at(node))
-               and is_enclosed(lane, node, occupied(leader.state, lane))
-               for node, number in keeper.owner.items())
+    for node, number in keeper.owner.items():
+        lane = leader.site.deep_lane_at(node)
+        if lane and keeper.names[number] == robot:
+            loads = occupied(leader.state, lane)
+            if is_enclosed(lane, node, loads):
+                return lane.places[loads[0]]
+    return ''
