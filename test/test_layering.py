@@ -153,7 +153,7 @@ SIBLINGS = {
     'sim.hardware': {'gazebo'},
     'sim.injection': {'engine', 'hardware'},
     'sim.scenarios': {'actors', 'checkers', 'engine', 'hardware', 'injection', 'sites'},
-    'sim.sites': {'checkers', 'hardware'},
+    'sim.sites': {'checkers', 'day', 'hardware'},
     'sim.verification': {'actors', 'checkers', 'hardware', 'injection', 'scenarios', 'sites'},
 }
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',

@@ -13,10 +13,10 @@ from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.feature_checkers import PAIRS
 from robot_swarm_orch.sim.sites.combinations import (
     FEATURES, features_of, generate_combination, ROWS)
-from robot_swarm_orch.sim.verification import combination_trial
+from robot_swarm_orch.sim.verification import combination_trial, generated_verify
 from robot_swarm_orch.sim.verification.combination_trial import (
     coverage_table, refusal_of, run_combination)
-from robot_swarm_orch.sim.verification.generated_trial import run_generated
+from robot_swarm_orch.sim.verification.generated_trial import run_generated, SeedOutcome
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
 from robot_swarm_orch.types import OrderState, OrderStatus
 import yaml
@@ -62,6 +62,16 @@ def test_the_table_counts_passed_seeds_and_gives_the_reason_of_a_refusal():
     assert f'refused: vda5050 + free_zone: {refusal_of(("vda5050", "free_zone"))}' in lines
     assert 'drawn, but not covered: vda5050 + groups' in lines
     assert lines[-1] == '1 of 91 pairs covered, each in at least 2 seeds; 1 refused'
+
+
+@pytest.mark.tier('commit')
+def test_the_last_line_names_a_pair_that_was_drawn_and_did_not_meet(monkeypatch, capsys):
+    record = replace(RECORD, features=('door', 'docking', 'groups'),
+                     covered=['door + docking', 'docking + groups'])
+    monkeypatch.setattr(generated_verify, 'shared_out', lambda *_: [SeedOutcome(record)])
+    assert main(['verify', '--combinations', '--seeds', '1']) == 0
+    assert capsys.readouterr().out.endswith(
+        'all passed; INCOMPLETE: 1 drawn pair did not meet, so run more seeds: door + groups\n')
 
 
 @pytest.mark.tier('rotation')

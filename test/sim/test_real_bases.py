@@ -11,8 +11,7 @@ from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.sim.hardware.base_profiles import PROFILES
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.verification.random_operator.setups import draw_setup
-from robot_swarm_orch.sim.verification.random_operator.surroundings import (
-    BASE_OF, LIDARS, surroundings_of, with_surroundings)
+from robot_swarm_orch.sim.verification.random_operator.surroundings import with_surroundings
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import LoadAction, LoadRequest, LoadStatus, Motion, STANDSTILL
@@ -133,15 +132,6 @@ def test_a_harsh_base_that_misses_its_dock_stops_inside_the_reserved_space():
     done = errand('harsh', 'docking', 1, miss, duration_s=40)
     assert done.dockings >= 3 and not done.result.violations  # it backs out, and tries again
     assert 0.0 < max(beyond_m) <= SITE['pose_error_m']
-
-
-def test_the_random_operator_meets_real_bases_and_dense_lidars(tmp_path):
-    assert set(BASE_OF) <= {name for seed in range(100) for name in surroundings_of(seed)}
-    scenario = with_surroundings(draw_setup(3), ('harsh_base', LIDARS), tmp_path)
-    assert load_scenario(scenario).script.options.world.base == 'harsh'
-    lidars = [robot.get('lidars') for seed in range(12) for robot in with_surroundings(
-        draw_setup(seed), (LIDARS,), tmp_path)['robots'].values()]
-    assert ['os1_32 center'] in lidars and ['mid360 center'] in lidars
 
 
 def test_another_site_is_drawn_if_one_has_no_room_for_the_position_error_of_a_base(tmp_path):

@@ -16,6 +16,8 @@ from typing import Collection, Dict, List, Optional, Sequence, Tuple
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.sim.checkers.liveness_checks import longest_trip_s
+from robot_swarm_orch.sim.sites.equipment import (
+    base_among, base_features, LIBERTIES, pose_error_m, with_liberties)
 from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.faults import draw_faults
 from robot_swarm_orch.sim.sites.features import (
@@ -24,6 +26,7 @@ from robot_swarm_orch.sim.sites.generator import ATTEMPTS_MAX, draw_settings, Ge
 from robot_swarm_orch.sim.sites.geometry import add_free_zone, site_document, SMALL
 from robot_swarm_orch.sim.sites.layout import Cell, Layout
 from robot_swarm_orch.sim.sites.lidar_faults import with_lidars
+from robot_swarm_orch.sim.sites.narrow_lanes import NARROW, with_narrow_lanes
 from robot_swarm_orch.sim.sites.relay_faults import with_relays
 from robot_swarm_orch.sim.sites.storage import (
     add_storage, describe_storage, draw_storage_work, ROOM, STORAGE)
@@ -46,6 +49,8 @@ _SPEED_MPS = 1.5
 _AGILE = {'acceleration_mps2': 2.0, 'brake_mps2': 2.0, 'jerk_mps3': 10.0, 'yaw_rate_radps': 2.5,
           'yaw_acceleration_radps2': 6.0}  # for short runs
 _REPLICATED_SHARE = 0.15  # of rows with three coordinators, which need a tenth of the time step
+_EXTRA_SHARE = 0.15  # of rows with a real base, and of those with narrow lanes
+_LIBERTIES_SHARE = 0.5  # of rows with a VDA 5050 vehicle
 _ALWAYS = ('leader', 'robot', 'link')  # the faults of every row
 
 
@@ -66,11 +71,19 @@ def features_of(seed: int, relays: bool = False) -> Tuple[str, ...]:
     return tuple(filter(drawn.get, FEATURES))
 
 
+def extras_of(seed: int) -> Tuple[str, ...]:
+    """Return what a seed draws at random besides its row; the first array has none of it."""
+    rng = Random(f'extras {seed}')
+    shares = {rng.choice(list(base_features())): _EXTRA_SHARE, NARROW: _EXTRA_SHARE,
+              LIBERTIES: _LIBERTIES_SHARE * ('vda5050' in features_of(seed))}
+    return tuple(name for name, share in shares.items() if rng.random() < share and seed > ROWS)
+
+
 def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = True) -> Generated:
     """
     Return a scenario that uses some features; raise the last SiteError if no site is valid.
 
-    features: may include `storage`, which is not part of the array.
+    features: may include `storage` and those of `extras_of`, which are not part of the array.
     keeps_out: VDA 5050 vehicles are kept out of free zones, and get no lidars.
     """
     family = 'floors' if 'lift' in features else Random(f'family {seed}').choice(
@@ -80,16 +93,26 @@ def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = T
         try:
             scenario = _attempt(Random(f'combination {seed} {attempt}'), family, features,
                                 keeps_out)
+            if scenario is not None:
+                return Generated(seed, family, tuple(features), False, _equipped(
+                    {'name': f'combination_{seed}', 'seed': seed, **scenario}, features,
+                    keeps_out))
         except SiteError as invalid:
-            scenario, error = None, invalid
-        if scenario is not None:
-            scenario = with_pallets({'name': f'combination_{seed}', 'seed': seed, **scenario})
-            if 'lidars' in features:
-                scenario = with_lidars(scenario, [name for name, one in scenario['robots'].items()
-                                                  if not (keeps_out and one['vda5050'])])
-            return Generated(seed, family, tuple(features), False,
-                             with_relays(scenario) if 'relays' in features else scenario)
+            error = invalid
     raise error
+
+
+def _equipped(scenario: Document, features: Collection[str], keeps_out: bool) -> Document:
+    """Return a scenario with pallets, and with the features that need no other roadmap."""
+    scenario = with_pallets(scenario)
+    if LIBERTIES in features:
+        scenario = with_liberties(scenario)
+    if 'lidars' in features:
+        scenario = with_lidars(scenario, [name for name, one in scenario['robots'].items()
+                                          if not (keeps_out and one['vda5050'])])
+    if NARROW in features:
+        scenario = with_narrow_lanes(scenario)
+    return with_relays(scenario) if 'relays' in features else scenario
 
 
 def _attempt(rng: Random, family: str, features: Collection[str],
@@ -114,6 +137,8 @@ def _attempt(rng: Random, family: str, features: Collection[str],
         stations.insert(0, behind)
     docked = rng.sample(stations, 2) if 'docking' in features else []
     whole = site_document(rng, layout, family, rng.uniform(2.0, 2.4))
+    if base := base_among(features):
+        whole['pose_error_m'] = pose_error_m(base)
     _add_rules(rng, whole, layout, features, stations, docked + added * bool(docked))
     if cells:
         describe_storage(rng, whole, cells, {**_AGILE, 'speed_mps': _SPEED_MPS})
@@ -164,6 +189,8 @@ def _attempt(rng: Random, family: str, features: Collection[str],
         stock = {'pallets': {'stock': stored.stock}}
     work = draw_settings(rng, site, len(names), _SPEED_MPS, trip_s, orders, events)
     work['robot'].update(_AGILE)
+    if base:
+        work['world']['base'] = base
     is_replicated = rng.random() < _REPLICATED_SHARE
     return {
         **work, **stock, 'coordinator': PERIODS, 'coordinators': 3 if is_replicated else 1,

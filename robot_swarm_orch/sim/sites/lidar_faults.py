@@ -7,14 +7,15 @@ from random import Random
 from typing import List, Sequence, Tuple
 
 import numpy as np
-from robot_swarm_orch.sim.hardware.lidar_profiles import PROFILES
+from robot_swarm_orch.sim.hardware.lidar_profiles import DEPTH_CAMERAS, PROFILES
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.documents import Document
 from scipy.spatial import cKDTree
 
 _RACK_M, _HALF_M = 1.0, 0.4  # spacing and half width
 _RACKS_SEEN = 4
-_RINGS_MAX = 16  # more would only cost time
+_CLOUD_SHARE = 0.2   # of the robots have a 3D lidar, which costs much CPU time
+_CAMERA_SHARE = 0.1  # have a depth camera too
 _CLEAR_M = 2.0  # from the center of a rack to the nearest lane, along x or y
 
 
@@ -23,25 +24,33 @@ def with_lidars(scenario: Document, robots: Sequence[str]) -> Document:
     rng = Random(f'lidars {scenario["seed"]}')
     racks, farthest_m = _racks([scenario['site'], *(
         event['change_site'] for event in scenario['events'] if 'change_site' in event)])
-    suitable = [name for name, one in PROFILES.items() if one.range_m[1] >= farthest_m
-                and len(one.rings_deg) <= _RINGS_MAX]
+    suitable = [name for name, one in PROFILES.items() if one.range_m[1] >= farthest_m]
     events = [{**event, 'change_site': {**event['change_site'], 'racks': racks}}
               if 'change_site' in event else event for event in scenario['events']]
     fleet, site = dict(scenario['robots']), load_site(scenario['site'])
     for robot in robots:
-        profile = rng.choice(suitable)
-        while PROFILES[profile].view_deg < 270.0 and site.polygon_of(robot):
-            profile = rng.choice(suitable)  # two of those leave a blind spot beside a polygon
+        profile = _draw_profile(rng, suitable, is_polygon=bool(site.polygon_of(robot)))
         view_deg = PROFILES[profile].view_deg
         positions = (['center'] if view_deg == 360.0 else ['front_left', 'rear_right']
                      if view_deg >= 270.0 else ['center', 'rear'])
-        fleet[robot] = {**fleet[robot], 'lidars': [f'{profile} {one}' for one in positions]}
+        lidars = [f'{profile} {one}' for one in positions]
+        if rng.random() < _CAMERA_SHARE:
+            lidars.append(f'{rng.choice(list(DEPTH_CAMERAS))} front')
+        fleet[robot] = {**fleet[robot], 'lidars': lidars}
         events.append({
             'at_s': round(rng.uniform(5.0, 45.0), 1), 'for_s': round(rng.uniform(3.0, 10.0), 1),
             rng.choice(('cover_lidar', 'freeze_lidar', 'unplug_lidar')):
                 rng.choice((robot, f'{robot} {rng.choice(positions)}'))})
     return {**scenario, 'site': {**scenario['site'], 'racks': racks}, 'robots': fleet,
             'events': events, 'duration_s': scenario['duration_s'] + 10 * len(robots)}
+
+
+def _draw_profile(rng: Random, names: Sequence[str], is_polygon: bool) -> str:
+    """Return a profile. Two of less than 270 degrees would leave a blind spot beside a polygon."""
+    names = [name for name in names if PROFILES[name].view_deg >= 270.0 or not is_polygon]
+    is_cloud = rng.random() < _CLOUD_SHARE
+    return rng.choice([name for name in names if bool(PROFILES[name].rings_deg) == is_cloud]
+                      or names)
 
 
 def with_lidar_profiles(scenario: Document, robots: Sequence[str]) -> Document:

@@ -12,12 +12,13 @@ from typing import Callable, List, Optional, Sequence, TextIO
 from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
-from robot_swarm_orch.sim.sites.combinations import features_of
+from robot_swarm_orch.sim.sites.combinations import extras_of, features_of
 from robot_swarm_orch.sim.sites.generator import family_of
 from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, rate_of
 from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
 from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
-from robot_swarm_orch.sim.verification.combination_trial import coverage_table, run_combination
+from robot_swarm_orch.sim.verification.combination_trial import (
+    coverage_table, missed_pairs, run_combination, shortfall)
 from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
 from robot_swarm_orch.sim.verification.random_operator.surroundings import (
     SURROUNDINGS, surroundings_of)
@@ -83,13 +84,14 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
     has_limit = not (options.combinations or options.operator or options.vehicles)
     at_limit = (f' {sum(one.is_at_limit for one in records)} at the limit of the progress '
                 'guarantee,') * has_limit
+    missed = missed_pairs(records) if options.combinations else {}
     if options.combinations:
-        show(*coverage_table(records), sep='\n')
+        show(*coverage_table(records, missed), sep='\n')
     for line in (*storage_table(records), *figure_lines(records)):
         show(line)
     show(f'{len(seeds)} seeds from {seeds[0]},{at_limit} in '
          f'{perf_counter() - started_s:.0f} s: '
-         + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
+         + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed') + shortfall(missed))
     return 1 if failed else 0
 
 
@@ -143,7 +145,7 @@ def _is_of(record: SeedRecord, options: SitesOptions) -> bool:
     if not options.breakdowns and (DAY in features) != bool(rate_of(seed, options.ordinary_day)):
         return False
     if options.combinations:
-        return features - {DAY, STORAGE} == set(features_of(seed, options.relays))
+        return features - {DAY, STORAGE} == {*features_of(seed, options.relays), *extras_of(seed)}
     return record.family == family_of(seed, options.family)
 
 

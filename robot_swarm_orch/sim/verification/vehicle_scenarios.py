@@ -15,6 +15,7 @@ from robot_swarm_orch.integrations.vda5050.dialects import Dialect
 from robot_swarm_orch.integrations.vda5050.liberties.catalog import draw_liberties
 from robot_swarm_orch.sim.injection.order_points import POINTS
 from robot_swarm_orch.sim.injection.vehicle_interruptions import INTERRUPTIONS
+from robot_swarm_orch.sim.sites.equipment import reports_labels
 from robot_swarm_orch.sim.sites.generator import Generated, PERIODS
 from robot_swarm_orch.util.documents import Document
 
@@ -120,16 +121,11 @@ def _work(rng: Random, robots: Dict[str, Document], features: Set[str]) -> Docum
         events.append({'at_s': _ORDERS_S, 'move_pallet': {'to': free, 'load_id': 'PAL-3'}})
     orders = rng.sample([shift, ship], 2)
     readers = {name: rng.choice(('none', 'after_pick')) for name, robot in robots.items()
-               if _reports_labels(robot['liberties'])}
+               if reports_labels(robot['liberties'])}
     return {'pallets': {'stock': {first: 'PAL-1', second: 'PAL-2'}, 'readers': readers,
                         'recover_every_s': 5},
             'orders': [{'kind': 'move', 'at_s': _ORDERS_S, **order} for order in orders],
             'events': events, 'expect': expect}
-
-
-def _reports_labels(liberties: Document) -> bool:
-    return not ({'loads', 'loadId'} & set(liberties.get('omits', ()))
-                or 0 < liberties.get('load_id_length', 0) < len('PAL-1'))
 
 
 def _interruptions(rng: Random, point: str, kind: str) -> List[Document]:

@@ -68,5 +68,7 @@ def _change_group(rng: Random, site: Document, place: str) -> None:
 
 def _remove_entry(rng: Random, site: Document, place: str) -> None:
     """Remove an entry of any section, such as a place group, an area or a device."""
-    section = rng.choice([one for one in site.values() if one and isinstance(one, dict)])
+    # A narrow lane stays one, because its door frame does not go away.
+    section = rng.choice([one for key, one in site.items()
+                          if one and isinstance(one, dict) and key != 'narrow'])
     del section[rng.choice(list(section))]

@@ -1,0 +1,48 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Gives the robots of a generated scenario real bases, and its vehicles liberties."""
+
+from random import Random
+from typing import Collection, Dict, Optional
+
+from robot_swarm_orch.integrations.vda5050.liberties.catalog import draw_liberties
+from robot_swarm_orch.sim.hardware.base_profiles import PROFILES as BASES
+from robot_swarm_orch.util.documents import Document
+
+LIBERTIES = 'liberties'
+
+
+def base_features() -> Dict[str, str]:
+    """Return the name of each base profile, by the name of its feature."""
+    return {f'{base}_base': base for base in BASES}
+
+
+def base_among(features: Collection[str]) -> Optional[str]:
+    """Return the base profile that some features name, if any."""
+    return next((base for name, base in base_features().items() if name in features), None)
+
+
+def pose_error_m(base: str) -> float:
+    """Return the pose error that a site must allow for a base profile."""
+    return float(BASES[base].robot_settings['position_error_m'])
+
+
+def with_liberties(scenario: Document) -> Document:
+    """Return a scenario whose VDA 5050 vehicles take liberties, but are fit for the fleet."""
+    rng, robots = Random(f'liberties {scenario["seed"]}'), dict(scenario['robots'])
+    readers = scenario['pallets']['readers']
+    for name in [name for name, robot in robots.items() if robot.get('vda5050')]:
+        liberties = draw_liberties(rng)
+        while 'lacks' in liberties:
+            liberties = draw_liberties(rng)
+        robots[name] = {**robots[name], 'liberties': liberties}
+        if not reports_labels(liberties):
+            readers = ([one for one in readers if one != name] if isinstance(readers, list)
+                       else {**readers, name: 'none'})
+    return {**scenario, 'robots': robots, 'pallets': {**scenario['pallets'], 'readers': readers}}
+
+
+def reports_labels(liberties: Document) -> bool:
+    """Return whether a vehicle can tell the fleet the labels of generated pallets."""
+    return not ({'loads', 'loadId'} & set(liberties.get('omits', ()))
+                or 0 < liberties.get('load_id_length', 0) < len('PAL-1'))
