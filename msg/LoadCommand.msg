@@ -13,6 +13,8 @@ uint8 ACTION_CANCEL=5               # stop the action with this action_id, if it
 uint8 ACTION_INSPECT=6              # inspect this place with the device's sensors; safe to repeat
 uint8 ACTION_ACT=7                  # run the custom action `action_name`; must never run twice
 uint8 ACTION_REPEATABLE_ACT=8       # run the custom action `action_name`; safe to repeat
+uint8 ACTION_PAUSE=9                # halt the running action with this action_id at once, and keep holding the load
+uint8 ACTION_RESUME=10              # continue the paused action with this action_id
 uint8 action                        # one of ACTION_*
 
 string order_id                     # order that the action belongs to

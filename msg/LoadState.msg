@@ -10,6 +10,7 @@ uint8 STATUS_RUNNING=1              # the action is in progress
 uint8 STATUS_DONE=2                 # the action was completed
 uint8 STATUS_FAILED=3               # the action failed; nothing changed
 uint8 STATUS_CANCELLED=4            # the action was stopped before it changed anything
+uint8 STATUS_PAUSED=5               # the action was halted by ACTION_PAUSE, and waits for ACTION_RESUME
 uint8 status                        # one of STATUS_*
 
 bool carrying                       # true while a load is detected on board

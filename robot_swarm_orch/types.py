@@ -115,6 +115,13 @@ class LoadAction(IntEnum):
     INSPECT = 6
     ACT = 7
     REPEATABLE_ACT = 8
+    PAUSE = 9
+    RESUME = 10
+
+    @property
+    def is_start(self) -> bool:
+        """Return whether this begins an action, instead of controlling one that has begun."""
+        return self not in (LoadAction.CANCEL, LoadAction.PAUSE, LoadAction.RESUME)
 
 
 class LoadStatus(IntEnum):
@@ -125,6 +132,12 @@ class LoadStatus(IntEnum):
     DONE = 2
     FAILED = 3
     CANCELLED = 4
+    PAUSED = 5
+
+    @property
+    def is_active(self) -> bool:
+        """Return whether the action has begun and not ended."""
+        return self in (LoadStatus.RUNNING, LoadStatus.PAUSED)
 
 
 class GrantStatus(IntEnum):

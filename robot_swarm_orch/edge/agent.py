@@ -3,7 +3,7 @@
 """
 The edge node of one robot, without ROS. `RobotAgent.phases` is its control tick.
 
-sense -> receive -> select a driving mode -> plan -> reserve -> drive and limit -> publish
+sense -> receive -> select a driving mode -> plan -> reserve -> drive and limit -> gate -> publish
 
 The agent has no clock and no network: the caller passes in what is new, publishes what comes out,
 and calls it every `tick_s`. It needs no coordinators to be safe: without their messages it stops
@@ -14,12 +14,14 @@ from random import Random
 from typing import Iterable, Iterator, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.control.dead_band import APPROACHES
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.late_commands import StoppingRoom
 from robot_swarm_orch.edge.docking.supervisor import DockingSupervisor
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.free_floor import FreeFloor
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
+from robot_swarm_orch.edge.hosted_agent import HostedAgent
 from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.modes.docking import supervise
 from robot_swarm_orch.edge.modes.plugin import inform_plugin
@@ -29,7 +31,8 @@ from robot_swarm_orch.edge.plugins import MotionDriver
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.edge.tick.load_limits import follow_load
-from robot_swarm_orch.edge.tick.membership import receive, update_operating_mode
+from robot_swarm_orch.edge.tick.membership import (
+    receive, receive_commands, update_gate, update_operating_mode)
 from robot_swarm_orch.edge.tick.publishing import Publisher
 from robot_swarm_orch.edge.tick.site_switch import follow_site
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
@@ -82,7 +85,9 @@ class RobotAgent(AgentState):
         tick = Tick(inputs if docking is None else docking.see(inputs, self.book.mode), gear)
         self._sense(tick)
         yield None
-        acks = receive(self, tick.inputs)
+        receive(self, tick.inputs)
+        update_gate(self, inputs)
+        acks = receive_commands(self, inputs)
         if done := self.runner.step(inputs.now_s, self.steering.ready_at, inputs.load):
             acks += (done,)
         if page := self.runner.history_page(inputs.now_s):
@@ -100,7 +105,10 @@ class RobotAgent(AgentState):
         outputs = self._publisher.outputs(self, tick, acks, self._stopping_room(tick))
         if gear is not None:
             outputs = gear.say(outputs)
-        yield outputs if docking is None else supervise(self, docking, inputs, outputs)
+        if docking is not None:
+            outputs = supervise(self, docking, inputs, outputs)
+        is_waiting = self.safety.reason in APPROACHES or self.modes.name == 'free_zone'
+        yield self.gate.apply(inputs, outputs, is_waiting, self.runner.is_charging)
 
     def _sense(self, tick: Tick) -> None:
         """Estimate the pose, and locate the robot on the current version of the site."""
@@ -171,10 +179,11 @@ class RobotAgent(AgentState):
 _OWN_TICK = RobotAgent.tick
 
 
-def phases_of(agent: RobotAgent, inputs: Inputs) -> Iterable[Optional[Outputs]]:
+def phases_of(agent: HostedAgent, inputs: Inputs) -> Iterable[Optional[Outputs]]:
     """Return the parts of an agent's tick; a single one, if somebody has overridden `tick`."""
-    is_own = getattr(agent.tick, '__func__', None) is _OWN_TICK
-    return agent.phases(inputs) if is_own else (agent.tick(inputs),)
+    if isinstance(agent, RobotAgent) and getattr(agent.tick, '__func__', None) is _OWN_TICK:
+        return agent.phases(inputs)
+    return (agent.tick(inputs),)
 
 
 keep_old_class_names(globals())  # releases offered the imported names here, too

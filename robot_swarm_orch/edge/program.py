@@ -15,6 +15,7 @@ from typing import Callable, Iterator, Optional, Tuple
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.control.late_commands import limit_late, PUBLISH_TOLERANCE_M
+from robot_swarm_orch.edge.hosted_agent import HostedAgent
 from robot_swarm_orch.edge.monitors.frozen_odometry import FrozenOdometry
 from robot_swarm_orch.edge.monitors.pose_gate import PoseGate
 from robot_swarm_orch.edge.passing.surroundings import peer_reach_m
@@ -23,6 +24,7 @@ from robot_swarm_orch.edge.poses import relative
 from robot_swarm_orch.edge.ranging.clouds import RANGE_M
 from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.track.levels import LevelMaps
+from robot_swarm_orch.site.vehicles.footprints import Footprint
 from robot_swarm_orch.types import Grant, GrantStatus, Mode, Motion, Odometry, Peer, STANDSTILL
 from robot_swarm_orch.util.clock_skew import ahead_words, remedy as clock_remedy
 
@@ -46,7 +48,7 @@ WITHHELD_REPORTED = 5
 class RobotProgram:
     """What a host runs for each of its robots."""
 
-    def __init__(self, agent: RobotAgent,
+    def __init__(self, agent: HostedAgent,
                  locate: Optional[Callable[[Odometry, float], Optional[Odometry]]] = None,
                  levels: Optional[LevelMaps] = None):
         """
@@ -68,7 +70,7 @@ class RobotProgram:
         self._ros_s, self._ticked_s = -1.0, 0.0
         self._moved, self._told_s = False, -REST_PERIOD_S
         self._sensed_s = 0.0
-        self._published = STANDSTILL
+        self._published, self._reached_radps = STANDSTILL, 0.0
         self._stuck_for_s, self._stuck_s = 0.0, -inf
         self._withheld, self._late_s = 0, 0.0  # consecutive ticks that were too late; by how much
 
@@ -89,7 +91,7 @@ class RobotProgram:
         body = self.odometry
         if body is not None and self._locate is not None:
             body = self._locate(body, control_s)
-        if body is not None and self.levels is not None:
+        if body is not None and self.levels is not None and isinstance(self.agent, RobotAgent):
             body = self.levels.place(self.agent, body, grants, now_s)
         if body is None:
             return None
@@ -97,6 +99,12 @@ class RobotProgram:
         if self._gate.jump:
             self._jump, self._jump_s = self._gate.jump, now_s
         return body
+
+    @property
+    def footprint(self) -> Optional[Footprint]:
+        """Return the robot's polygons; None if it is round."""
+        site = self.agent.site
+        return None if site is None else site.polygon_of(self.agent.robot)
 
     def vantage(self, wheels: Optional[Odometry], body: Optional[Odometry],
                 now_s: float) -> Optional[Vantage]:
@@ -107,10 +115,9 @@ class RobotProgram:
         for peer in self.agent.peers.near(pose.x_m, pose.y_m, RANGE_M, now_s, self.agent.robot):
             center = relative(pose, peer.pose)
             robots.append((complex(center.x_m, center.y_m), peer_reach_m(peer)))
-        agent = self.agent
-        footprint = agent.site.polygon_of(agent.robot) if agent.site else None
+        footprint = self.footprint
         if footprint is None:
-            return Vantage(wheels, robots, agent.config.footprint_radius_m)
+            return Vantage(wheels, robots, self.agent.config.footprint_radius_m)
         return Vantage(wheels, robots, min(max(sign * corner[axis] for corner in footprint.empty)
                                            for axis in (0, 1) for sign in (1.0, -1.0)))
 
@@ -175,7 +182,11 @@ class RobotProgram:
     def sent(self, motion: Motion) -> None:
         """Note what the base was told for this control period."""
         self._published = motion
-        self.still.tell(motion, self.agent.config.tick_s)
+        # A base takes time to reach a yaw rate; until then its odometry need not show the turn.
+        config = self.agent.config
+        self._reached_radps = min(abs(motion.yaw_rate_radps), self._reached_radps
+                                  + config.yaw_acceleration_radps2 * config.tick_s)
+        self.still.tell(Motion(motion.speed_mps, self._reached_radps), config.tick_s)
 
     def tells(self, state: Peer) -> bool:
         """

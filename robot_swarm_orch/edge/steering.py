@@ -8,10 +8,11 @@ from typing import FrozenSet, Optional
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
-from robot_swarm_orch.edge.control.motion import Follower, Reckoner
+from robot_swarm_orch.edge.control.motion import Reckoner
 from robot_swarm_orch.edge.control.orientation import (
     apply_rules, PlaceHeading, PrescribedDirection)
 from robot_swarm_orch.edge.control.polygon_direction import PolygonDirection
+from robot_swarm_orch.edge.plugins import MotionDriver
 from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.safety import Limiter
@@ -119,7 +120,7 @@ class Steering:
             and abs(wrap_rad(base.ahead.yaw_rad - body.pose.yaw_rad)) < _NEARLY_ALIGNED_RAD)
         return self._is_aligning
 
-    def follow(self, follower: Follower, body: Odometry, base: Base, track: Track,
+    def follow(self, follower: MotionDriver, body: Odometry, base: Base, track: Track,
                scan: Optional[Scan]) -> Motion:
         """Return the motion that follows a base."""
         limit_mps = min(self._limiter.config.speed_mps, self._limiter.loaded_mps,

@@ -22,6 +22,8 @@ Commands and the payload device: what the robot does for the coordinators, each 
 -   A device that has not spoken since the boot is never asked: the command must come again for a
     while, then it has failed, and nothing was started.
 -   At a place with a dock, PICK, DROP and CHARGE start once the robot has docked (`docking/`).
+-   An action starts only while the actuation gate is open. Until then it waits, and nothing but
+    its acceptance is in the journal.
 -   A newer command ends the doubt: the coordinators send none before a person has settled it.
 -   CANCEL ends a GO or PARK. For an action at work it asks the device to stop; it must come again.
 """
@@ -50,6 +52,7 @@ class Phase(Enum):
     IDLE = 'idle'
     DRIVING = 'driving'    # GO or PARK
     DOCKING = 'docking'    # an action waits for the robot to dock
+    WAITING = 'waiting'    # an action waits for the actuation gate, as under an emergency stop
     WORKING = 'working'    # the payload device was asked for an action
     SETTLING = 'settling'  # an action was started, and what became of it must be found out
     IN_DOUBT = 'in doubt'  # nobody can tell; a person must
@@ -61,6 +64,7 @@ class Event(Enum):
     DRIVE = 'drive'      # a GO or PARK begins
     WORK = 'work'        # a load action begins
     DOCK = 'dock'        # a load action has to wait for docking
+    WAIT = 'wait'        # a load action has to wait for the actuation gate
     ARRIVE = 'arrive'    # the robot stands at the goal
     FORGET = 'forget'    # cancelled, superseded, or settled by a person
     END = 'end'          # the device told the outcome
@@ -71,7 +75,8 @@ class Event(Enum):
 
 TABLE = {
     Phase.IDLE: {Event.DRIVE: Phase.DRIVING, Event.WORK: Phase.WORKING,
-                 Event.DOCK: Phase.DOCKING},
+                 Event.DOCK: Phase.DOCKING, Event.WAIT: Phase.WAITING},
+    Phase.WAITING: {Event.WORK: Phase.WORKING, Event.END: Phase.IDLE},
     Phase.DOCKING: {Event.WORK: Phase.WORKING, Event.END: Phase.IDLE},
     Phase.DRIVING: {Event.ARRIVE: Phase.IDLE, Event.FORGET: Phase.IDLE},
     Phase.WORKING: {Event.END: Phase.IDLE, Event.LOSE: Phase.SETTLING,
@@ -110,6 +115,7 @@ class TaskRunner:
     """Carries out one robot's commands, one at a time."""
 
     _history: Optional[HistoryReport] = None  # from the first change of the group on
+    may_start = True  # whether the actuation gate is open; the agent sets it in each tick
 
     def __init__(self, robot: str, config: RobotConfig, journal: Journal, clock: LeaseClock,
                  boot_id: int):
@@ -182,6 +188,12 @@ class TaskRunner:
         """Return whether the payload device is asked to stop what it does."""
         return self.phase == Phase.WORKING and self._cancelling
 
+    @property
+    def is_charging(self) -> bool:
+        """Return whether the action that was started last is to charge."""
+        started = self._state.started
+        return started is not None and started.action == LoadAction.CHARGE
+
     def unanswered_s(self, now_s: float) -> float:
         """Return for how long the payload device has not done what it is asked, 0 if it does."""
         if (self.phase != Phase.WORKING or self._asking is None
@@ -216,8 +228,8 @@ class TaskRunner:
         with suppress(StorageError):  # the command stays open, and the next step tries again
             if self.phase == Phase.DRIVING:
                 ended = self._end(Event.ARRIVE, Outcome.DONE)
-            elif self.phase == Phase.DOCKING:
-                ended = self._await_docking(standing_at)
+            elif self.phase in (Phase.DOCKING, Phase.WAITING):
+                ended = self._await_start(standing_at)
             elif self.phase == Phase.WORKING:
                 ended = self._work(now_s, reading)
             elif self.phase == Phase.SETTLING:
@@ -277,7 +289,7 @@ class TaskRunner:
         life = min(command.ttl_s, self.config.command_ttl_max_s)
         if self._clock.expired(command.heard_seq, life, now_s):
             return Outcome.REJECTED, 'expired'
-        if self.phase in (Phase.DOCKING, Phase.WORKING, Phase.SETTLING):
+        if self.phase in (Phase.DOCKING, Phase.WAITING, Phase.WORKING, Phase.SETTLING):
             self._cancelling |= (command.kind == CommandKind.CANCEL
                                  and command.target_seq == self.command_seq)
             return Outcome.RETRY, 'busy'
@@ -318,8 +330,9 @@ class TaskRunner:
             return self._finish(Outcome.DONE)
         if standing_at != command.node:
             return self._finish(Outcome.REJECTED, 'not_there')
-        if command.kind in _DOCKED and self.docks_at(command.place):
-            self.phase = next_phase(self.phase, Event.DOCK)
+        must_dock = command.kind in _DOCKED and self.docks_at(command.place)
+        if must_dock or not self.may_start:
+            self.phase = next_phase(self.phase, Event.DOCK if must_dock else Event.WAIT)
             self._cancelling, self.dock_failure = False, ''
         else:
             self._start(command)
@@ -332,8 +345,8 @@ class TaskRunner:
         self._named = self._cancelling = False
         self._asked_s = self._asking = None
 
-    def _await_docking(self, standing_at):
-        """Start the action once the robot has docked; return (outcome, reason) if it cannot."""
+    def _await_start(self, standing_at):
+        """Start the action once the robot has docked and may; return its end if it cannot."""
         command = self._command
         if self._cancelling:
             return self._end(Event.END, Outcome.FAILED, 'cancelled')
@@ -342,7 +355,8 @@ class TaskRunner:
         if self.dock_failure:
             return self._end(Event.END, Outcome.FAILED, f'docking at {command.place} failed '
                              f'({self.dock_failure[:80]}): check the dock')
-        if self.is_docked and standing_at == command.node:
+        is_ready = self.is_docked or self.phase == Phase.WAITING
+        if is_ready and self.may_start and standing_at == command.node:
             self._start(command)
         return None
 
@@ -393,7 +407,7 @@ class TaskRunner:
                 return self._end(Event.END, Outcome.FAILED, 'no_reading')
             return self._end(Event.DOUBT, Outcome.IN_DOUBT, 'no_reading')
         if reading.action_id == started.action_id and reading.status != LoadStatus.IDLE:
-            if reading.status == LoadStatus.RUNNING:
+            if reading.status.is_active:
                 self.phase = next_phase(self.phase, Event.RESUME)
                 self._named, self._settling_s = True, None
                 return None

@@ -9,7 +9,6 @@ coordinators. Its own safety limiter is last.
 
 from datetime import datetime, timezone
 import time
-from types import SimpleNamespace
 from typing import Iterable, Optional, TYPE_CHECKING
 
 from rclpy.node import Node
@@ -67,7 +66,7 @@ class Vda5050RobotNode(RosBases):
         self._stop_link = StopLink(io, self.endpoints, self.wire)
         self._pose_out = self.endpoints.outlet(io, topics.INITIAL_POSE)
 
-    def _host(self, robot: str) -> HostedRobot:
+    def _host(self, robot: str) -> HostedRobot[VehicleAgent]:
         """Return the robot with its agent, and look for the broker."""
         with importing(HOW_TO_GET):
             from robot_swarm_orch.devices.mqtt_client import MqttClient
@@ -79,7 +78,7 @@ class Vda5050RobotNode(RosBases):
         self._broker = MqttClient(self._master, [heard], _KEEPALIVE_S,
                                   agent.last_will(datetime.now(timezone.utc)), live_only=heard)
         self._broker.start()
-        return self._body(agent, self._io, SimpleNamespace(), self._stop_link.inbox)
+        return self._body(agent, self._io, None, self._stop_link.inbox)
 
     def _tick(self) -> None:
         """Run one control period."""

@@ -1809,6 +1809,8 @@ types:
   - uint8 ACTION_INSPECT=6
   - uint8 ACTION_ACT=7
   - uint8 ACTION_REPEATABLE_ACT=8
+  - uint8 ACTION_PAUSE=9
+  - uint8 ACTION_RESUME=10
   - uint8 action
   - string order_id
   - string place
@@ -1836,6 +1838,7 @@ types:
   - uint8 STATUS_DONE=2
   - uint8 STATUS_FAILED=3
   - uint8 STATUS_CANCELLED=4
+  - uint8 STATUS_PAUSED=5
   - uint8 status
   - bool carrying
   - float32 load_mass

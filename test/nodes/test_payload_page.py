@@ -18,7 +18,8 @@ from robot_swarm_orch.edge.reservation.lease import LeaseClock  # noqa: E402
 from robot_swarm_orch.edge.task_runner import TaskRunner  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import (  # noqa: E402
     read_load_reading, write_load_request)
-from robot_swarm_orch.types import Command, CommandKind, Lease, Outcome  # noqa: E402
+from robot_swarm_orch.types import (  # noqa: E402
+    Command, CommandKind, Lease, LoadAction, LoadRequest, LoadStatus, Outcome)
 from std_msgs.msg import Header  # noqa: E402
 
 PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'how_to' / 'write_a_plugin.md'
@@ -28,7 +29,7 @@ class Forks:
     """Hardware that does nothing until a test lets it end."""
 
     def __init__(self):
-        self.started, self.stops, self.done = [], 0, None
+        self.started, self.stops, self.done, self.is_held = [], 0, None, False
 
     def start(self, action, done):
         self.started.append(action)
@@ -36,6 +37,12 @@ class Forks:
 
     def stop(self):
         self.stops += 1
+
+    def hold(self):
+        self.is_held = True
+
+    def resume(self):
+        self.is_held = False
 
     def load_switch(self):
         return False
@@ -99,3 +106,13 @@ def test_an_action_is_started_once_however_often_and_late_it_is_asked_for(rig):
         assert rig.turn(1.0 * seq).outcome == Outcome.DONE
     rig.node.on_command(requests[0])
     assert len(rig.forks.started) == 2 and rig.node.state.action_id == 'c2'
+
+
+def test_a_paused_action_holds_its_forks_until_it_is_resumed(rig):
+    rig.tell(1, CommandKind.PICK, 1.0)
+    rig.turn(1.0)
+    for action, status in ((LoadAction.PAUSE, LoadStatus.PAUSED),
+                           (LoadAction.RESUME, LoadStatus.RUNNING)):
+        rig.node.on_command(write_load_request(LoadRequest('c1', action), 'r1', Header()))
+        assert read_load_reading(rig.node.state, 'r1').status == status
+        assert rig.forks.is_held == (status == LoadStatus.PAUSED) and rig.turn(2.0) is None

@@ -53,7 +53,7 @@ class Maneuver:
                 self.cancel(now_s, 'the device restarted')
             if now_s - self._cancelled_s >= _UNLISTED_S:
                 return LoadStatus.IDLE
-        elif reading.status == LoadStatus.RUNNING:
+        elif reading.status.is_active:
             self._is_listed = True
         else:
             if reading.status != LoadStatus.DONE and not self.is_cancelled:

@@ -54,7 +54,6 @@ class DockingSupervisor:
         self._server: Optional[DockingServerState] = None
         self._undocking: Optional[ServerUndocking] = None
         self._lidar = DockingLimiter(config, site, robot)
-        self._paused: Tuple[str, ...] = ()
         self._rested_s = self._gave_up_s = inf
         self._here: Optional[Dock] = None
         self._leaves, self._seq = False, -1
@@ -107,8 +106,6 @@ class DockingSupervisor:
 
     def see(self, inputs: Inputs, mode: Mode) -> Inputs:
         """Follow the device and the true pose; return the inputs for the rest of the agent."""
-        if inputs.view is not None:
-            self._paused = inputs.view.paused
         seen = self._seen = inputs.odometry
         self._server, self._scan = inputs.docking, inputs.scan
         dock = self.sequence.dock
@@ -164,7 +161,7 @@ class DockingSupervisor:
         sequence, runner = self.sequence, self._runner
         leaves = self._leaves = leaves and runner.phase != Phase.DOCKING  # a command comes first
         wanted = self._wanted(now_s, site, node)
-        may_move = may_move and node >= 0 and not self._is_paused(site, node)
+        may_move = may_move and node >= 0
         maneuver, dock, seen = sequence.maneuver, sequence.dock, self._seen
         if maneuver is not None and dock is not None:
             if seen is not None and not self._is_safe(dock, seen):
@@ -227,11 +224,6 @@ class DockingSupervisor:
         return clamp(motion,
                      Safety(min(dock.speed_mps, self._config.speed_mps, self.loaded_mps),
                             Reason.PAYLOAD, False))
-
-    def _is_paused(self, site: Site, node: int) -> bool:
-        paused = self._paused
-        return bool(paused) and ('*' in paused or self._robot in paused or any(
-            area.name in paused and node in area.nodes for area in site.areas))
 
     def _tolerance_m(self, seen: Odometry) -> float:
         return self._config.position_error_m - seen.pose_error_m

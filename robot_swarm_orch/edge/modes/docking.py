@@ -33,8 +33,8 @@ def supervise(agent: AgentState, supervisor: DockingSupervisor, inputs: Inputs,
               outputs: Outputs) -> Outputs:
     """Start, continue or cancel a maneuver. This runs in every mode, since any may cancel one."""
     node = agent.where.standing_at
-    may_move = (agent.safety.reason in _MAY_DOCK and inputs.now_s < agent.clock.until_s
-                and node not in agent.book.vows.bound and not inputs.is_hushed)
+    may_move = (agent.gate.is_open and agent.safety.reason in _MAY_DOCK
+                and inputs.now_s < agent.clock.until_s and node not in agent.book.vows.bound)
     supervisor.step(inputs.now_s, agent.site,
                     node if supervisor.is_engaged else agent.steering.ready_at,
                     agent.docks.wants_to_leave, may_move)

@@ -6,8 +6,8 @@ from math import nan
 from typing import Optional, Tuple
 
 from robot_swarm_orch.domain.kinematics import stop_distance_m
-from robot_swarm_orch.edge.control.motion import Follower
 from robot_swarm_orch.edge.modes.mode import DrivingMode
+from robot_swarm_orch.edge.plugins import MotionDriver
 from robot_swarm_orch.edge.reservation.reserved_nodes import PassingRequest
 from robot_swarm_orch.edge.safety import clamp
 from robot_swarm_orch.edge.tick.limiting import limit
@@ -15,7 +15,7 @@ from robot_swarm_orch.edge.tick.passing import approach_mps, can_pass, look_ahea
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
 from robot_swarm_orch.errors import InvariantError
-from robot_swarm_orch.types import Motion, Odometry, Reason, Safety
+from robot_swarm_orch.types import Motion, Odometry, Reason
 
 _LONG_STOPS = frozenset((Reason.EMERGENCY, Reason.INACTIVE, Reason.IN_DOUBT))
 
@@ -101,14 +101,8 @@ class LaneMode(RoutedMode):
                                config.react_s, config.brake_mps2)
 
 
-def follow(agent: AgentState, tick: Tick, follower: Follower, track: Track, estimate: Odometry,
-           base: Base) -> Motion:
+def follow(agent: AgentState, tick: Tick, follower: MotionDriver, track: Track,
+           estimate: Odometry, base: Base) -> Motion:
     """Return the limited velocity that follows a base."""
     wanted = agent.steering.follow(follower, estimate, base, track, tick.inputs.scan)
-    return limited(agent, wanted, limit(agent, tick, wanted))
-
-
-def limited(agent: AgentState, wanted: Motion, safety: Safety) -> Motion:
-    """Return a follower's velocity within what the limiter allows, and the base obeys."""
-    motion = clamp(wanted, safety)
-    return agent.reckoner.dead_band.end_approach(motion, safety) if wanted.speed_mps else motion
+    return clamp(wanted, limit(agent, tick, wanted))

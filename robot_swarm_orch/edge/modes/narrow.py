@@ -9,12 +9,12 @@ from typing import Optional
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stoppable_speed_mps
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
-from robot_swarm_orch.edge.modes.lane import LaneMode, limited, position
+from robot_swarm_orch.edge.modes.lane import LaneMode, position
 from robot_swarm_orch.edge.narrow.following import CloseFollower, OVERRUN_M
 from robot_swarm_orch.edge.narrow.lane_fit import LaneFit, LaneFitter, LOOK_M, Robot
 from robot_swarm_orch.edge.passing.path_following import point_of
 from robot_swarm_orch.edge.passing.surroundings import sensed_points
-from robot_swarm_orch.edge.safety import scan_detail
+from robot_swarm_orch.edge.safety import clamp, scan_detail
 from robot_swarm_orch.edge.tick.limiting import limit
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.track.track_geometry import Track
@@ -88,7 +88,7 @@ class NarrowMode(LaneMode):
                        margin_m=_WALL_MARGIN_M if is_creeping else inf)
         if wanted.speed_mps < STILL_MPS or safety.speed_limit_mps < STILL_MPS:
             agent.safety = _explained(safety, fit, config)
-        return limited(agent, wanted, safety)
+        return clamp(wanted, safety)
 
 
 def _fit(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) -> LaneFit:

@@ -48,7 +48,7 @@ def limit(agent: AgentState, tick: Tick, wanted: Motion, avoids_peers: bool = Fa
                    if wanted.speed_mps > 0.0 and not avoids_peers else ())
     agent.body.locate(agent.where, agent.book.held, inputs.odometry, tick.front_yaw_rad,
                       tick.is_empty)
-    agent.safety = agent.body.limiter.limit(s)
+    agent.safety = agent.reckoner.dead_band.end_approach(agent.body.limiter.limit(s))
     return agent.safety
 
 

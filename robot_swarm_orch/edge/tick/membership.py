@@ -4,6 +4,7 @@
 
 from typing import Optional, Tuple
 
+from robot_swarm_orch.edge.actuation_gate import Conditions
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.ports import Inputs
 from robot_swarm_orch.edge.reservation.authority import Heard
@@ -37,8 +38,8 @@ def update_operating_mode(agent: AgentState, inputs: Inputs, odometry: Odometry)
         resume(agent, beside, odometry)
 
 
-def receive(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:
-    """Apply stops, leases, grants, the fleet's status and commands; return the answers."""
+def receive(agent: AgentState, inputs: Inputs) -> None:
+    """Apply stops, leases, grants and the fleet's status."""
     for stop in inputs.stops:
         agent.latch.hear(stop)
     for lease in inputs.leases:
@@ -50,6 +51,8 @@ def receive(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:
         else:
             agent.counters.refuse('grant_other_group')
     floor = agent.where.floor
+    if inputs.view is not None:
+        agent.paused = inputs.view.paused
     if inputs.view is not None and agent.book.knows(inputs.view.site_hash):
         agent.way.hear(inputs.view, inputs.now_s)
         if inputs.odometry is not None:
@@ -61,14 +64,36 @@ def receive(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:
             agent.track, agent.book.held, agent.clock.until_s - inputs.now_s,
             agent.is_at_rest(inputs)):
         rejoin(agent)
+    agent.is_handed_over = (inputs.manual or agent.is_taken_over) and (
+        agent.is_handed_over or agent.is_at_rest(inputs) and not agent.docks.is_moving)
+
+
+def update_gate(agent: AgentState, inputs: Inputs) -> None:
+    """Tell the actuation gate what the messages of this tick allow."""
+    is_automatic = (agent.book.mode == Mode.AUTOMATIC and inputs.active
+                    and not (agent.is_taken_over or inputs.rival or inputs.is_hushed))
+    agent.gate.update(Conditions(
+        is_stopped=bool(agent.latch.by), is_automatic=is_automatic,
+        has_lease=inputs.now_s < agent.clock.until_s or agent.config.finish_base,
+        is_paused=_is_paused(agent)))
+    agent.runner.may_start = agent.gate.is_open
+
+
+def _is_paused(agent: AgentState) -> bool:
+    """Return whether the fleet, the robot or the area in which it stands is paused."""
+    paused, node = agent.paused, agent.where.standing_at
+    return bool(paused) and ('*' in paused or agent.robot in paused or any(
+        area.name in paused and node in area.nodes for area in agent.site.areas))
+
+
+def receive_commands(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:
+    """Apply commands; return the answers."""
     acks: Tuple[Ack, ...] = ()
     for command in inputs.commands:
         if _accepts_cluster(agent, command.group_id, inputs.now_s):
             acks += (agent.runner.hear(command, inputs.now_s, agent.steering.ready_at,
                                        inputs.load is not None),)
             agent.awaits_first_order &= agent.runner.goal < 0  # the grant says so only later
-    agent.is_handed_over = (inputs.manual or agent.is_taken_over) and (
-        agent.is_handed_over or agent.is_at_rest(inputs) and not agent.docks.is_moving)
     return acks
 
 

@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a robot's agent keeps between ticks, and what it works out during one."""
 
+from functools import cached_property
 from math import nan
 from random import Random
-from typing import Any, Optional
+from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.stops.stop_latch import StopLatch
+from robot_swarm_orch.edge.actuation_gate import ActuationGate
 from robot_swarm_orch.edge.cluster_binding import ClusterBinding
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
@@ -70,6 +72,8 @@ def is_empty(inputs: Inputs) -> bool:
 class AgentState:
     """The parts of one robot's agent, on which the driving modes and the shared steps work."""
 
+    paused: Tuple[str, ...] = ()  # the robots and areas that the last fleet status lists as paused
+
     def __init__(self, robot: str, site: Site, config: RobotConfig, boot_id: int,
                  journal: Journal, planner: Planner, peers: PeerTable, rng: Random,
                  driver: Optional[MotionDriver], company: Optional[Company],
@@ -113,7 +117,7 @@ class AgentState:
         robot, site, config = self.robot, self.site, self.config
         self.reckoner = Reckoner(config)
         self.follower = Follower(config, self.reckoner)
-        self.driver: Any = self.follower if driver is None else driver
+        self.driver: MotionDriver = self.follower if driver is None else driver
         self.guide = None if driver is None else DriverLimits(driver, config)
         if why_unable := why_not_on(site, robot, config, driver, self.guide):
             raise ConfigError(why_unable)
@@ -131,6 +135,11 @@ class AgentState:
         self.steering = Steering(robot, config, self.where, self.reckoner, self.body.limiter, gear,
                                  self.uses_cmd_vel)
         self.steering.adopt(site, self.body.limiter)
+
+    @cached_property
+    def gate(self) -> ActuationGate:
+        """Return what all velocities and actions pass; recordings before 0.5.0 have none."""
+        return ActuationGate(self.config, self.reckoner.dead_band)
 
     @property
     def track(self) -> Optional[Track]:

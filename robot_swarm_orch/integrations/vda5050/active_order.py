@@ -10,10 +10,11 @@ it has to turn to a node's `theta`, and has traversed that node only after the t
 
 from dataclasses import replace
 from math import atan2, cos, hypot, inf, pi, sin
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, FrozenSet, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import wrap_rad
+from robot_swarm_orch.edge.track.roadmap import Edge
 from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD
 from robot_swarm_orch.integrations.vda5050.orders import (
     away_m, HEADING_RAD, Order, OrderRefused, Waypoint)
@@ -31,8 +32,12 @@ Key = Tuple[int, int]
 """Identifies an action by its node's sequenceId and its index there: ids may be reused."""
 
 
-class Leg:
-    """A straight piece of way, as the motion driver sees streets."""
+class Leg(Edge):
+    """A straight part of an order. It is no edge of a site, so it has no nodes and locks none."""
+
+    a = b = -1
+    lock: FrozenSet[int] = frozenset()
+    extras = wanted = release_m = ()
 
     def __init__(self, x_m: float, y_m: float, to: Optional[Waypoint], yaw_rad: float):
         """Lead from a point to a waypoint, or nowhere; yaw_rad: of a leg that has no length."""
@@ -43,15 +48,7 @@ class Leg:
             self.length_m, self.speed_mps = hypot(dx, dy), to.speed_mps
             if self.length_m > _SLACK_M:
                 self.yaw_rad = atan2(dy, dx)
-        self._ux, self._uy = cos(self.yaw_rad), sin(self.yaw_rad)
-
-    def along_m(self, x_m: float, y_m: float) -> float:
-        """Return how far along it a point lies [m]."""
-        return (x_m - self.x_m) * self._ux + (y_m - self.y_m) * self._uy
-
-    def left_m(self, x_m: float, y_m: float) -> float:
-        """Return how far to its left a point lies [m]."""
-        return (y_m - self.y_m) * self._ux - (x_m - self.x_m) * self._uy
+        self.ux, self.uy = cos(self.yaw_rad), sin(self.yaw_rad)
 
 
 class ActiveOrder:
@@ -250,7 +247,7 @@ class ActiveOrder:
                 legs.append(leg)
                 if self._stops_after(index):
                     break
-        return Base(-1, tuple(legs), face, _SLACK_M)  # type: ignore[arg-type]
+        return Base(-1, tuple(legs), face, _SLACK_M)
 
     @property
     def rate_radps(self) -> float:

@@ -7,14 +7,14 @@ from math import inf
 from typing import Optional
 
 from robot_swarm_orch.edge.task_runner import Phase
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest
 
 _ASK_AGAIN_S = 0.5
 
 
 class PayloadClient:
     """
-    Carries out `edge.seams.PayloadDriver`, and says what `nodes.robot.wiring` asks.
+    Implements `edge.plugins.PayloadDriver` and `edge.hosted_agent.TaskState`.
 
     Nothing is written down: after a restart the device refuses what it has done already, by the
     action's id.
@@ -22,6 +22,7 @@ class PayloadClient:
 
     def __init__(self) -> None:
         """Have asked for nothing."""
+        self.order_id = ''
         self._wish: Optional[LoadRequest] = None   # what the device has not shown to know
         self._newest: Optional[LoadRequest] = None
         self._reading: Optional[LoadReading] = None
@@ -59,7 +60,7 @@ class PayloadClient:
     @property
     def is_working(self) -> bool:
         """Return whether the device does something, so that the robot has to stand."""
-        return self._reading is not None and self._reading.status == LoadStatus.RUNNING
+        return self._reading is not None and self._reading.status.is_active
 
     @property
     def is_charging(self) -> bool:

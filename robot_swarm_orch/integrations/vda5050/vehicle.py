@@ -226,6 +226,8 @@ class Vehicle:
         """Start or stop a load action. The agent repeats it, so it can wait for the factsheet."""
         if request.action == LoadAction.CANCEL:
             self.cancel(request.action_id)
+        elif not request.action.is_start:
+            return  # `startPause` pauses the vehicle together with its action
         elif self._session.knows_limits:
             self._start(request)
         else:

@@ -6,19 +6,24 @@ The agent of a native robot that runs under a third-party VDA 5050 master contro
 It stands where `edge.agent.RobotAgent` does for a robot in a fleet of ours, so that the same host
 gives it senses and a body. The master decides who may drive where; the connection to the broker is
 the lease: without it the robot brakes, or drives on to the end of its base if `finish_base` says
-so. The safety limiter is last, as ever.
+so. The safety limiter and the actuation gate are last, as in a fleet of ours.
 """
 
 from dataclasses import replace
 from math import inf, isfinite
-from types import SimpleNamespace
 from typing import List, Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.stops.stop_latch import StopLatch
+from robot_swarm_orch.edge.actuation_gate import ActuationGate, Conditions
+from robot_swarm_orch.edge.control.dead_band import APPROACHES
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
+from robot_swarm_orch.edge.hosted_agent import TaskState
 from robot_swarm_orch.edge.journal import Journal
+from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.safety import clamp, Limiter, Situation
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.edge.words import explained
@@ -53,17 +58,17 @@ class VehicleAgent(VdaRobot):
         self.counters = Counters()
         self.safety = Safety(0.0, Reason.JOINING, True)
         self.moved_to: Optional[Pose] = None  # where a master says that the robot is
-        self.book = SimpleNamespace(boot_id=0, mode=Mode.AUTOMATIC)
-        self.clock = SimpleNamespace(until_s=-inf, leader_id='', term=0)
+        self.book, self.clock = AuthorityBook(robot, 0, 0), LeaseClock(robot, 0)
+        self.book.mode = Mode.AUTOMATIC
+        self.peers = PeerTable(config.peer_forget_s)  # which stays empty
+        self.gate = ActuationGate(config, self.reckoner.dead_band)
         self._situation, self._last = Situation(), (Reason.JOINING, True)
 
     @property
-    def runner(self) -> SimpleNamespace:
-        """Return what is told of its order and its payload device."""
-        hands = self.hands
-        return SimpleNamespace(
-            order_id=self.errand.order_id, phase=hands.phase, lacks_device=hands.lacks_device,
-            cancels=hands.cancels, action=hands.action, unanswered_s=hands.unanswered_s)
+    def runner(self) -> TaskState:
+        """Return the state of its order and its payload device."""
+        self.hands.order_id = self.errand.order_id
+        return self.hands
 
     def stand(self) -> None:
         """Do nothing: the host has commanded standstill."""
@@ -81,6 +86,7 @@ class VehicleAgent(VdaRobot):
         self.hands.hear(inputs.load)
         self.charging = self.hands.is_charging
         self._choose_mode(inputs)
+        self._update_gate(inputs)
         seen, body, wanted, base = inputs.odometry, None, STANDSTILL, None
         if seen is not None:
             body = self.reckoner.at(seen, inputs.control_s)
@@ -95,8 +101,17 @@ class VehicleAgent(VdaRobot):
         changed = self._judge(inputs, body, base, wanted)
         motion = clamp(wanted, self.safety)
         self.reckoner.sent(inputs.control_s, motion)
-        return Outputs(motion, load_request=self.hands.due(inputs.now_s), safety=changed,
-                       by_hand=self.mode == 'MANUAL' and not self.latch.by)
+        outputs = Outputs(motion, load_request=self.hands.due(inputs.now_s), safety=changed,
+                          by_hand=self.mode == 'MANUAL' and not self.latch.by)
+        return self.gate.apply(inputs, outputs, self.safety.reason in APPROACHES, self.charging)
+
+    def _update_gate(self, inputs: Inputs) -> None:
+        self.emergency_stop = 'REMOTE' if self.latch.by else 'NONE'
+        self.gate.update(Conditions(
+            is_stopped=bool(self.latch.by),
+            is_automatic=self.book.mode == Mode.AUTOMATIC and inputs.active and not inputs.rival,
+            has_lease=inputs.now_s < self.clock.until_s or self.config.finish_base,
+            is_paused=self.paused, pauses_action=self.paused))
 
     def _choose_mode(self, inputs: Inputs) -> None:
         """Follow the person's switch; who takes over ends the order, as the standard has it."""
@@ -121,10 +136,9 @@ class VehicleAgent(VdaRobot):
             s.odometry_age_s = inputs.control_s - seen.taken_s
             if seen.pose_error_m > self.config.position_error_m:
                 s.mode = Mode.LOST
-        self.safety = safety = self.limiter.limit(s)
+        self.safety = safety = self.reckoner.dead_band.end_approach(self.limiter.limit(s))
         self.is_localized = safety.reason not in (Reason.POSE, Reason.STALE_ODOM)
         self.field_violation = safety.stopped and safety.reason == Reason.SCAN
-        self.emergency_stop = 'REMOTE' if self.latch.by else 'NONE'
         if (safety.reason, safety.stopped) == self._last:
             return None
         self._last = safety.reason, safety.stopped

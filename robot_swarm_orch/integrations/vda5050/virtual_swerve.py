@@ -39,7 +39,7 @@ class Swerve:
             del self._legs[0]
         if not self._legs:
             return None
-        return Base(-1, (self._legs[0],), None, 0.0)  # type: ignore[arg-type]
+        return Base(-1, (self._legs[0],), None, 0.0)
 
     def _plan(self, edge: Leg, end: Waypoint, x_m: float, y_m: float) -> List[Leg]:
         """Return the legs at the nearest free offset; none if the corridor has no such offset."""

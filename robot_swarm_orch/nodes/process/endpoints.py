@@ -10,7 +10,8 @@ them, and those of robots that share a process on a plain node in each robot's n
 """
 
 from functools import partial
-from typing import Any, Callable, Dict, List, Mapping, Optional, Protocol, Tuple, TYPE_CHECKING
+from typing import (
+    Any, Callable, Dict, List, Mapping, Optional, Protocol, Sequence, Tuple, TYPE_CHECKING)
 
 from rclpy.node import Node
 from rclpy.qos import QoSProfile, ReliabilityPolicy
@@ -57,6 +58,19 @@ class Framing(Protocol):
         """Publish what was sent since the last call."""
 
 
+class Zones(Protocol):
+    """Exchanges states with the robots nearby, on DDS or over a link."""
+
+    def send(self, msg: Any, x_m: float, y_m: float) -> None:
+        """Publish the state of a robot at a position [m; map frame]."""
+
+    def move(self, places: Sequence[Tuple[float, float]], now_s: float) -> None:
+        """Subscribe to the states of the robots around some positions."""
+
+    def received_bytes(self) -> List[bytes]:
+        """Return the states that have arrived since the last call."""
+
+
 class Link(Protocol):
     """The interface of `link.robot_endpoints.LinkEndpoints`."""
 
@@ -66,7 +80,7 @@ class Link(Protocol):
     def inbox(self, topic: Topic, parts: Mapping[str, str], on_dds: Callable[[], Any]) -> Any:
         """Return a subscription; `on_dds` opens one on DDS."""
 
-    def zones(self, site: Site, radius_m: float) -> Any:
+    def zones(self, site: Site, radius_m: float) -> Zones:
         """Return what exchanges states with the robots within a radius."""
 
 

@@ -11,12 +11,13 @@ from collections import Counter
 from contextlib import closing, ExitStack
 from dataclasses import replace
 import os
-from typing import Any, Dict, Generic, Iterable, List, Mapping, Optional, Tuple, TypeVar
+from typing import Dict, Generic, Iterable, List, Mapping, Optional, Tuple, TypeVar
 
 from rclpy.node import Node
 from rclpy.timer import Timer
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.domain.simtime.state import run_folder
+from robot_swarm_orch.edge.hosted_agent import HostedAgent
 from robot_swarm_orch.edge.journal import FileJournal, Journal, MemoryJournal
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.latch_keeper import LatchKeeper, SharedJournal
@@ -36,7 +37,7 @@ REAL_ROBOTS = ('simulation_time is only for simulated robots (the parameter `rob
                "node): a real robot's lease must not depend on an external clock. Set it to "
                'false, and start the simulation with real_time:=true')
 
-Robot = TypeVar('Robot', bound=FleetRobot)
+Robot = TypeVar('Robot', bound=FleetRobot[HostedAgent])
 
 
 class BodyHost(Host, Generic[Robot]):
@@ -137,7 +138,7 @@ class BodyHost(Host, Generic[Robot]):
             if self._data_dir else self._memories.setdefault(robot, MemoryJournal()))
         return self._journal_files.enter_context(closing(self._last_journal))
 
-    def _limit(self, agent: Any) -> None:
+    def _limit(self, agent: HostedAgent) -> None:
         """Let a robot's limiter go by what is in force now."""
         agent.limiter.config = replace(
             agent.config, **{name: getattr(self._limits_now, name) for name in STRICTER})

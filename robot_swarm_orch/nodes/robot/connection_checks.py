@@ -17,6 +17,7 @@ from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple, TYPE_CHE
 from geometry_msgs.msg import Twist
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy
+from robot_swarm_orch.edge.hosted_agent import HostedAgent
 from robot_swarm_orch.edge.task_runner import Phase
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire_checks import type_name
@@ -128,8 +129,8 @@ _MEANS = {topics.ODOM: 'the robot cannot move without odometry',
 _STOPS = (topics.ROBOT_STOP.key, topics.EMERGENCY_STOP.key)
 
 
-def wiring_of(hosted: 'HostedRobot', node: Node, site_id: str, stops: Inbox, options: 'EdgeParams',
-              place: Tuple[int, int] = (0, 1)) -> 'ConnectionChecks':
+def wiring_of(hosted: 'HostedRobot[HostedAgent]', node: Node, site_id: str, stops: Inbox,
+              options: 'EdgeParams', place: Tuple[int, int] = (0, 1)) -> 'ConnectionChecks':
     """
     Return the wiring of a robot whose topics stand on `node`.
 
@@ -150,7 +151,8 @@ def wiring_of(hosted: 'HostedRobot', node: Node, site_id: str, stops: Inbox, opt
     return ConnectionChecks(hosted, lines, TURN_S * crowd, TURN_S * index)
 
 
-def wiring_troubles(hosted: Iterable['HostedRobot'], now_s: float) -> List[Tuple[int, str]]:
+def wiring_troubles(hosted: Iterable['HostedRobot[HostedAgent]'],
+                    now_s: float) -> List[Tuple[int, str]]:
     """Return (level, sentence) of what the topics of hosted robots lack, one for each topic."""
     by_topic: Dict[str, List[str]] = {}
     for robot in hosted:
@@ -164,8 +166,8 @@ def wiring_troubles(hosted: Iterable['HostedRobot'], now_s: float) -> List[Tuple
 class ConnectionChecks:
     """The topics of one hosted robot."""
 
-    def __init__(self, hosted: 'HostedRobot', lines: Mapping[str, Line], period_s: float,
-                 first_s: float = 0.0):
+    def __init__(self, hosted: 'HostedRobot[HostedAgent]', lines: Mapping[str, Line],
+                 period_s: float, first_s: float = 0.0):
         """Watch lines by topic key; every `period_s` also for publishers that go unheard."""
         self.found: Dict[str, str] = {}
         self._hosted, self._lines = hosted, dict(lines)

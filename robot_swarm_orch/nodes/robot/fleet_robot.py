@@ -5,13 +5,13 @@
 from contextlib import suppress
 from dataclasses import replace
 from time import perf_counter
-from types import SimpleNamespace
-from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Tuple
+from typing import Any, Callable, Dict, Generic, Iterable, Iterator, List, Optional, Tuple, TypeVar
 
 from rclpy.node import Node
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.domain.sensor_views import LaserState
-from robot_swarm_orch.edge.agent import Inputs, Outputs, phases_of, RobotAgent
+from robot_swarm_orch.edge.agent import Inputs, Outputs, phases_of
+from robot_swarm_orch.edge.hosted_agent import HostedAgent
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.edge.waiting import NodeWait
 from robot_swarm_orch.nodes import topics
@@ -22,6 +22,7 @@ from robot_swarm_orch.nodes.process.latch_keeper import Keeping
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.process.stop_topics import received_stops
+from robot_swarm_orch.nodes.robot.fleet_outlets import FleetOutlets
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.operations.telemetry.trail import RobotTrail
 from robot_swarm_orch.types import (
@@ -31,21 +32,23 @@ from robot_swarm_orch.util.metrics import Histogram, Metrics
 FROZEN = SafetyDetail.FROZEN(
     symptom='the odometry does not change although the base is commanded to move')
 
+Agent = TypeVar('Agent', bound=HostedAgent, covariant=True)
 
-class FleetRobot:
+
+class FleetRobot(Generic[Agent]):
     """
     Reads what a robot hears, runs its program on that, and publishes what the agent decided.
 
     A subclass knows the base, and gives what stands below "the base" here. `fleet`
-    holds what robots of a process share: outlets `report` and `ack`, and the `zones`;
+    holds the publishers that the robots of a process share; None under another master control.
     `host.times()` gives the steady clock [s] and ROS time [ns], `host.event_log` takes log lines.
     Each robot reads the times itself: among fifty robots, the last one's turn comes tens of
     milliseconds after the first one's. A tick that raises halts this robot for good, with zero
     speed; the others drive on.
     """
 
-    def __init__(self, agent: RobotAgent, node: Node, endpoints: Endpoints, wire: Wire,
-                 metrics: Metrics, fleet: SimpleNamespace, host: Host, frame: str):
+    def __init__(self, agent: Agent, node: Node, endpoints: Endpoints, wire: Wire,
+                 metrics: Metrics, fleet: Optional[FleetOutlets], host: Host, frame: str):
         """Open the robot's endpoints on its own node; `frame` is that of its base."""
         self.robot = agent.robot
         self.halted = ''
@@ -60,7 +63,8 @@ class FleetRobot:
         self.stops = {Reason.LEASE.name: 0, Reason.EMERGENCY.name: 0}
         self.wait, self._waited = NodeWait(), metrics.histogram('authority_wait_s')
         self._trail = RobotTrail(host.event_log, agent.robot)
-        self.agent, self._node, self._wire, self._fleet = agent, node, wire, fleet
+        self.agent: Agent = agent
+        self._node, self._wire, self._fleet = node, wire, fleet
         # Runs one tick of the agent; a flight recorder puts itself here.
         self.agent_phases: Callable[[Inputs], Iterable[Optional[Outputs]]] = (
             lambda inputs: phases_of(self.agent, inputs))
@@ -219,11 +223,20 @@ class FleetRobot:
         age. That is after the grants of this tick were read: a report's stamp is a moment at which
         the robot held what the report says.
         """
-        wire, fleet = self._wire, self._fleet
-        wire.set_time(self._stamp_ns)
+        self._wire.set_time(self._stamp_ns)
         if not (outputs.by_hand or self.program.is_hushed(self.inputs.now_s)):
             for motion in self.program.velocities(outputs, self._clocks):
                 self._move(motion)
+        if self._fleet is not None:
+            self._send_to_fleet(self._fleet, outputs)
+        if outputs.load_request is not None:
+            self._handle(outputs.load_request)
+        if outputs.safety is not None:
+            self._note_safety(outputs.safety)
+
+    def _send_to_fleet(self, fleet: FleetOutlets, outputs: Outputs) -> None:
+        """Publish the messages for the coordinators and the neighbors."""
+        wire = self._wire
         if outputs.report is not None:
             fleet.report.send(wire.report_to_send(outputs.report))
             waited_s = self.wait.hear(self.inputs.now_s, outputs.report)
@@ -239,10 +252,6 @@ class FleetRobot:
         for ack in outputs.acks:
             fleet.ack.send(wire.write_ack(ack))
             self._trail.ack(ack)
-        if outputs.load_request is not None:
-            self._handle(outputs.load_request)
-        if outputs.safety is not None:
-            self._note_safety(outputs.safety)
 
     def _note_safety(self, safety: Safety) -> None:
         """
@@ -287,8 +296,8 @@ class FleetRobot:
                 self.agent.stand()
 
 
-def tick_together(robots: Iterable[FleetRobot], shared: Shared,
-                  failed: Callable[[FleetRobot, Exception], None]) -> None:
+def tick_together(robots: Iterable[FleetRobot[Agent]], shared: Shared,
+                  failed: Callable[[FleetRobot[Agent], Exception], None]) -> None:
     """
     Run one control period of some robots: all do one phase before any does the next.
 

@@ -13,9 +13,8 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.site_versions import SiteVersions, VersionCache
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.endpoints import Endpoints, Zones
 from robot_swarm_orch.nodes.robot.stop_link import StopLink
-from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.types import EmergencyStop, FleetView, Lease
 from robot_swarm_orch.util.cpu_bound import CpuBound
@@ -37,7 +36,7 @@ class FleetSubscriptions:
     """Hears leaders and neighbours for some robots."""
 
     def __init__(self, node: Node, endpoints: Endpoints, wire: Wire, robots: Iterable[str],
-                 zones: ZoneTopics, peers: PeerTable, company: Optional[Company],
+                 zones: Zones, peers: PeerTable, company: Optional[Company],
                  atlas: SiteVersions):
         """
         Open the subscriptions on a node.

@@ -5,6 +5,7 @@
 from pathlib import Path
 from typing import Dict
 
+from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.nodes.process.incident_files import process_file
 from robot_swarm_orch.nodes.process.lifecycle import Host
@@ -27,7 +28,7 @@ class FlightRecorders:
         self._host = host
         self._writers: Dict[str, RecordingWriter] = {}
 
-    def add(self, robot: FleetRobot, journal: Journal, data_dir: Path,
+    def add(self, robot: FleetRobot[RobotAgent], journal: Journal, data_dir: Path,
             budget_bytes: int) -> RecordingWriter:
         """Record a robot from now on."""
         recorder = FlightRecorder(robot.agent, journal)

@@ -5,12 +5,11 @@
 from dataclasses import replace
 from functools import partial
 from math import inf
-from types import SimpleNamespace
+from typing import Optional
 
 from geometry_msgs.msg import PoseWithCovarianceStamped, Twist
 from nav_msgs.msg import Odometry
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, SafetyDetail
-from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIXES
 from robot_swarm_orch.edge.monitors.map_match import MapMatch
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
@@ -28,7 +27,8 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.robot import assumptions
-from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
+from robot_swarm_orch.nodes.robot.fleet_outlets import FleetOutlets
+from robot_swarm_orch.nodes.robot.fleet_robot import Agent, FleetRobot
 from robot_swarm_orch.nodes.robot.localiser import Localiser
 from robot_swarm_orch.nodes.robot.nav2_docking import Nav2Docking
 from robot_swarm_orch.nodes.robot.pose_sources import (
@@ -47,15 +47,15 @@ UNMATCHED_M = 1.0
 _ODOMETRY = Odometry()
 
 
-class HostedRobot(FleetRobot):
+class HostedRobot(FleetRobot[Agent]):
     """
     A robot whose base speaks ROS: odometry, laser, payload and battery come by topics.
 
     `host.transforms()` gives the process's look-up of transforms.
     """
 
-    def __init__(self, agent: RobotAgent, node, endpoints: Endpoints, wire: Wire,
-                 metrics: Metrics, fleet: SimpleNamespace, options: EdgeParams, host):
+    def __init__(self, agent: Agent, node, endpoints: Endpoints, wire: Wire,
+                 metrics: Metrics, fleet: Optional[FleetOutlets], options: EdgeParams, host):
         """Open the robot's endpoints on its own node."""
         self.camera = None  # a LaneCamera, given by the host of a robot that has one
         self.rivals = None  # a rivals.Rivals, given by the host
@@ -181,7 +181,7 @@ class HostedRobot(FleetRobot):
 
     def _polygon(self):
         """Return its polygon, () if it is round; it counts as loaded unless it is known empty."""
-        footprint = self.agent.site.polygon_of(self.robot)
+        footprint = self.program.footprint
         return footprint.polygon(self._load is None or self._load.carrying) if footprint else ()
 
     def _heard(self, reason, read, *what):

@@ -5,7 +5,6 @@
 import random
 import secrets
 from time import perf_counter, thread_time
-from types import SimpleNamespace
 from typing import Any, Callable, Optional, Sequence, Tuple, TypeVar
 
 from rclpy.node import Node
@@ -21,7 +20,8 @@ from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.process import incident_files
 from robot_swarm_orch.nodes.process.site_watch import workshop
-from robot_swarm_orch.nodes.robot.body_host import BodyHost, Robot
+from robot_swarm_orch.nodes.robot.body_host import BodyHost
+from robot_swarm_orch.nodes.robot.fleet_outlets import FleetOutlets
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot, tick_together
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
 from robot_swarm_orch.nodes.robot.flight_recorders import FlightRecorders
@@ -78,6 +78,9 @@ class TimedPlanner:
         return getattr(self._planner, name)
 
 
+Robot = TypeVar('Robot', bound=FleetRobot[RobotAgent])
+
+
 class RobotHost(BodyHost[Robot]):
     """
     The lifecycle host of one or several robots of a fleet, with one table of neighbours for all.
@@ -122,15 +125,15 @@ class RobotHost(BodyHost[Robot]):
         self._planner = self._planner_for(self.site)
         self._board, self._site_due_s = ObstacleBoard(), 0.0
         link, radius_m = self.endpoints.link, self._config.peer_radius_m
-        self._fleet = SimpleNamespace(
+        zones = (ZoneTopics(io, self.endpoints, self.site, radius_m) if link is None
+                 else link.zones(self.site, radius_m))
+        self._fleet = FleetOutlets(
             report=self.endpoints.outlet(io, topics.ROBOT_REPORT),
             ack=self.endpoints.outlet(io, topics.COMMAND_ACK),
             bid=self.endpoints.outlet(io, topics.BID),
-            news=self.endpoints.outlet(io, topics.FLOOR_NEWS),
-            zones=(ZoneTopics(io, self.endpoints, self.site, radius_m) if link is None
-                   else link.zones(self.site, radius_m)))
+            news=self.endpoints.outlet(io, topics.FLOOR_NEWS), zones=zones)
         self._ears = FleetSubscriptions(
-            io, self.endpoints, self.wire, self._robots, self._fleet.zones, self._peers,
+            io, self.endpoints, self.wire, self._robots, zones, self._peers,
             self._company,
             SiteVersions(SiteVersion(self.site, self._planner), self._planner_for, workshop()))
 
@@ -186,7 +189,7 @@ class RobotHost(BodyHost[Robot]):
             self._fleet.zones.move(places, now_s)
         self._standstills.observe(due)
 
-    def _halted(self, robot: FleetRobot, error: Exception) -> None:
+    def _halted(self, robot: FleetRobot[RobotAgent], error: Exception) -> None:
         """Tell of a robot whose tick has raised."""
         self.event_log.event('robot_halted', ERROR, robot_id=robot.robot, reason=repr(error))
         self._recorders.halt(robot.robot)

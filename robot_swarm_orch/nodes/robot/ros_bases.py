@@ -6,17 +6,18 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any, Optional, Sequence, TYPE_CHECKING
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.node import Node
+from robot_swarm_orch.edge.hosted_agent import HostedAgent
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.robot.assumptions import defaults_in, OF_CAMERA_POSE
 from robot_swarm_orch.nodes.robot.body_host import BodyHost
 from robot_swarm_orch.nodes.robot.competing_publishers import CompetingPublishers
 from robot_swarm_orch.nodes.robot.connection_checks import wiring_of, wiring_troubles
+from robot_swarm_orch.nodes.robot.fleet_outlets import FleetOutlets
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
 from robot_swarm_orch.nodes.robot.pose_sources import transform_lookup
@@ -64,8 +65,8 @@ class RosBases(BodyHost[Any]):
                 return f'{robot.robot} is switched to manual mode'
         return super().why_not_restart()
 
-    def _body(self, agent: Any, node: Node, fleet: SimpleNamespace,
-              stops_in: Inbox) -> HostedRobot:
+    def _body(self, agent: HostedAgent, node: Node, fleet: Optional[FleetOutlets],
+              stops_in: Inbox) -> HostedRobot[Any]:
         """Return a robot with its topics on a node; stops_in: hears the fleet's stops."""
         hosted: Any = HostedRobot(agent, node, self.endpoints, self.wire, self.metrics, fleet,
                                   self._options, self)
@@ -84,7 +85,7 @@ class RosBases(BodyHost[Any]):
             self._keep_lidar_running(hosted)
         return hosted
 
-    def _keep_lidar_running(self, hosted: HostedRobot) -> None:
+    def _keep_lidar_running(self, hosted: HostedRobot[HostedAgent]) -> None:
         from robot_swarm_orch.nodes.robot.lidar_starter import LidarStarter, PERIOD_S
         starter = LidarStarter(self, self._options.scan_start_service,
                                lambda: hosted.scan_age_s() > self._config.scan_stale_s)

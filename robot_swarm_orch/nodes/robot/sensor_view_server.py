@@ -5,6 +5,7 @@
 from typing import Iterable
 
 from rclpy.node import Node
+from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.sensor_view import sensor_view
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.sensor_view_wire import write_sensor_view
@@ -19,7 +20,7 @@ ANSWERS_MAX = 8
 class SensorViewServer:
     """One subscription for each robot of a process, and one publisher for all."""
 
-    def __init__(self, host: Host, node: Node, robots: Iterable[FleetRobot]):
+    def __init__(self, host: Host, node: Node, robots: Iterable[FleetRobot[RobotAgent]]):
         """Open the endpoints on a node."""
         self._host = host
         self._views = host.endpoints.outlet(node, topics.SENSOR_VIEW)

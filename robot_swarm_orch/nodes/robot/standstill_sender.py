@@ -18,6 +18,7 @@ from typing import Callable, Dict, Iterable, Optional, Tuple
 from rclpy.node import Node
 from robot_swarm_orch.domain.standstills.records import Batch, Standstill
 from robot_swarm_orch.domain.standstills.wording import sentence
+from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.standstill_recorder import StandstillRecorder
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.standstill_wire import read_batch, read_receipt, write_batch
@@ -35,7 +36,7 @@ _FORMAT = 1
 class StandstillSender:
     """One publisher and one subscription for all robots of a process."""
 
-    def __init__(self, host: Host, node: Node, robots: Iterable[FleetRobot],
+    def __init__(self, host: Host, node: Node, robots: Iterable[FleetRobot[RobotAgent]],
                  folder: Optional[Path], clock: Callable[[], float] = time.monotonic):
         """Open the endpoints, and load what an earlier process left in a folder."""
         self._host, self._folder, self._clock = host, folder, clock
@@ -52,7 +53,7 @@ class StandstillSender:
             for robot in self._recorders:
                 self._load(folder / f'{robot}.standstills', robot)
 
-    def observe(self, robots: Iterable[FleetRobot]) -> None:
+    def observe(self, robots: Iterable[FleetRobot[RobotAgent]]) -> None:
         """Look at robots whose tick is over and whose velocities are published."""
         for robot in robots:
             inputs = robot.inputs

@@ -7,7 +7,7 @@ from typing import Iterable, List, Protocol, Sequence, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.domain.stops.relay import relayed, StopAnnouncer
-from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.hosted_agent import HostedAgent
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -25,7 +25,10 @@ class StoppableRobot(Protocol):
     """The part of a `FleetRobot` that emergency stops need."""
 
     robot: str
-    agent: RobotAgent
+
+    @property
+    def agent(self) -> HostedAgent:
+        """Return the agent, which keeps the stops."""
 
     @property
     def stop_inboxes(self) -> Tuple[Inbox, ...]:

@@ -20,7 +20,7 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadReading, LoadStatus, Odometry
+from robot_swarm_orch.types import LoadReading, Odometry
 from sensor_msgs.msg import BatteryState
 from std_msgs.msg import Header
 
@@ -123,7 +123,7 @@ class SimulatedRobot:
             self._header, voltage=nan, percentage=world.battery.item(self.index), present=True))
         reading = world.load(self.index)
         # Its edge node has the latched state, and watches for silence only during an action.
-        if reading.status == LoadStatus.RUNNING or self._load_out.listeners > _EDGE_SUBSCRIPTIONS:
+        if reading.status.is_active or self._load_out.listeners > _EDGE_SUBSCRIPTIONS:
             self._tell_load(reading)
 
 

@@ -3,7 +3,6 @@
 """One fleet robot whose mobile base is a VDA 5050 vehicle."""
 
 from datetime import datetime, timezone
-from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from rclpy.node import Node
@@ -21,17 +20,18 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.lifecycle import Host
+from robot_swarm_orch.nodes.robot.fleet_outlets import FleetOutlets
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.types import Grant, LoadRequest, Odometry, Reason
 from robot_swarm_orch.util.metrics import Metrics
 
 
-class HostedVehicle(FleetRobot):
+class HostedVehicle(FleetRobot[RobotAgent]):
     """Hands a vehicle what its mind decides, and the mind what the vehicle says."""
 
     def __init__(self, agent: RobotAgent, vehicle: Vehicle, node: Node, endpoints: Endpoints,
-                 wire: Wire, metrics: Metrics, fleet: SimpleNamespace, host: Host,
+                 wire: Wire, metrics: Metrics, fleet: FleetOutlets, host: Host,
                  send: Callable[[MqttMessage], None], pause_file: Optional[PauseFile] = None):
         """Open the robot's endpoints on its own node; `send` is the broker's."""
         super().__init__(agent, node, endpoints, wire, metrics, fleet, host,

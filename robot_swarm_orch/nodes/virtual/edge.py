@@ -24,7 +24,7 @@ class VirtualEdge:
         self._cluster, self._robot, self._link = cluster, robot, link
         self._zones = link.link.zones(cluster.site, robot.agent.config.peer_radius_m)
         self._fleet = FleetSubscriptions(
-            NO_NODE, cast(Any, link), link.wire, (robot.name,), cast(Any, self._zones),
+            NO_NODE, cast(Any, link), link.wire, (robot.name,), self._zones,
             cluster.peers_of(robot.name), robot.agent.company, cluster.atlas)
         self._grants, self._commands, self._stops, self._site = (
             link.inbox(NO_NODE, topic)

@@ -28,7 +28,7 @@ class PayloadDevice:
         self._seen = set()
         self._status = LoadStatus.IDLE
         self._reason = ''
-        self._done_s = 0.0
+        self._done_s = self._left_s = 0.0
         self._charged_s = 0.0
         self._carrying = False
         self.mass_kg = 0.0
@@ -36,14 +36,17 @@ class PayloadDevice:
         self._drive = None
 
     def request(self, request: LoadRequest) -> None:
-        """Start an action, or cancel the running one; a known `action_id` changes nothing."""
+        """Start an action, or control the running one; a known `action_id` starts nothing."""
+        if request.action in (LoadAction.PAUSE, LoadAction.RESUME):
+            self._pause_or_resume(request)
+            return
         if request.action == LoadAction.CANCEL:
-            if self._status == LoadStatus.RUNNING:
+            if self._status.is_active:
                 self._status, self._reason = LoadStatus.CANCELLED, 'cancelled'
                 if self._drive is not None:
                     self._drive.release()
             return
-        if request.action_id in self._seen or self._status == LoadStatus.RUNNING:
+        if request.action_id in self._seen or self._status.is_active:
             return
         self._seen.add(request.action_id)
         self._request = request
@@ -70,6 +73,17 @@ class PayloadDevice:
         if counts is not None:
             counts[request.order_id] = counts.get(request.order_id, 0) + 1
             self._note(f'{request.action.name.lower()}_started')
+
+    def _pause_or_resume(self, request: LoadRequest) -> None:
+        """Halt or continue the action that a request names; charging and docking go on."""
+        running, now_s = self._request, self._world.time_s
+        if (running is None or running.action_id != request.action_id or self._drive is not None
+                or running.action == LoadAction.CHARGE):
+            return
+        if request.action == LoadAction.PAUSE and self._status == LoadStatus.RUNNING:
+            self._status, self._left_s = LoadStatus.PAUSED, self._done_s - now_s
+        elif request.action == LoadAction.RESUME and self._status == LoadStatus.PAUSED:
+            self._status, self._done_s = LoadStatus.RUNNING, now_s + self._left_s
 
     def _note(self, kind):
         """Tell the judges."""
@@ -139,7 +153,7 @@ class PayloadDevice:
     def advance(self, now_s: float) -> bool:
         """Go on with the running action; return whether one runs still."""
         if self._status != LoadStatus.RUNNING:
-            return False
+            return self._status.is_active
         action = self._request.action
         if self._drive is not None:
             failure = self._drive.advance(now_s)
@@ -175,13 +189,14 @@ class PayloadDevice:
     def transfer(self) -> Optional[Transfer]:
         """Return the pick or drop that is running, if any."""
         request, options = self._request, self._world.options
-        if (request is None or self._status != LoadStatus.RUNNING
+        if (request is None or not self._status.is_active
                 or request.action not in (LoadAction.PICK, LoadAction.DROP)):
             return None
         is_pick = request.action == LoadAction.PICK
         takes_s = max(options.pick_s if is_pick else options.drop_s, 1e-9)
-        return Transfer(request.place, is_pick,
-                        1.0 - (self._done_s - self._world.time_s) / takes_s)
+        is_paused = self._status == LoadStatus.PAUSED
+        left_s = self._left_s if is_paused else self._done_s - self._world.time_s
+        return Transfer(request.place, is_pick, 1.0 - left_s / takes_s)
 
     def reading(self) -> LoadReading:
         """Return what the device says now."""

@@ -9,7 +9,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.sim import by_hand
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.injection.console import Console, Waiting
-from robot_swarm_orch.types import LoadStatus, STANDSTILL
+from robot_swarm_orch.types import STANDSTILL
 
 _AT_REST = 0.005       # [m/s; rad/s]
 _DETOUR_M = 0.002      # a path through a robot on a lane is at most so much longer than the lane
@@ -32,7 +32,7 @@ class FloorWorker:
 
     def is_handling(self, robot: str) -> bool:
         """Return whether a robot's payload device is at work."""
-        return self._world.load(self._world.index_of[robot]).status == LoadStatus.RUNNING
+        return self._world.load(self._world.index_of[robot]).status.is_active
 
     def is_stopped(self, robot: str) -> bool:
         """Return whether a robot neither drives nor turns."""

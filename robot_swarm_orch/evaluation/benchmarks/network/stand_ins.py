@@ -36,6 +36,7 @@ from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard
 from robot_swarm_orch.nodes.robot.assumptions import defaults_in, OF_BASE, unconfirmed_warning
+from robot_swarm_orch.nodes.robot.fleet_outlets import FleetOutlets
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
 from robot_swarm_orch.nodes.robot.robot_health import RobotStatus
@@ -54,7 +55,7 @@ _STEPS_PER_TICK, _STEPS_PER_SECOND = round(_CONFIG.tick_s / STEP_S), round(1.0 /
 _NO_NODE: Any = None
 
 
-class StandIn(FleetRobot):
+class StandIn(FleetRobot[RobotAgent]):
     """One robot, with the parts of an edge node that use the network."""
 
     def __init__(self, robot: str, host: Host, plan: FleetPlan, relays: Sequence[str],
@@ -74,13 +75,15 @@ class StandIn(FleetRobot):
         endpoints: Any = SimpleNamespace(
             inbox=lambda _, topic, **parts: on_link.inbox(topic, parts, lambda: None),
             outlet=lambda _, topic, **parts: on_link.outlet(topic, parts, lambda: None))
-        fleet = SimpleNamespace(zones=on_link.zones(site, _CONFIG.peer_radius_m), **{
-            name: endpoints.outlet(_NO_NODE, topic) for name, topic in (
-                ('report', topics.ROBOT_REPORT), ('ack', topics.COMMAND_ACK), ('bid', topics.BID),
-                ('news', topics.FLOOR_NEWS), ('diagnostics', topics.DIAGNOSTICS))})
+        self._zones = on_link.zones(site, _CONFIG.peer_radius_m)
+        report, ack, bid, news, self._diagnostics = (
+            endpoints.outlet(_NO_NODE, topic) for topic in (
+                topics.ROBOT_REPORT, topics.COMMAND_ACK, topics.BID, topics.FLOOR_NEWS,
+                topics.DIAGNOSTICS))
+        fleet = FleetOutlets(report, ack, bid, news, self._zones)
         peers, self._board = PeerTable(_CONFIG.peer_forget_s), ObstacleBoard()
         self._subscriptions = FleetSubscriptions(
-            _NO_NODE, endpoints, wire, (robot,), fleet.zones, peers, None, SiteVersions(
+            _NO_NODE, endpoints, wire, (robot,), self._zones, peers, None, SiteVersions(
                 SiteVersion(site, planner), lambda other: Planner(other, _CONFIG)))
         self._journal = MemoryJournal()
         agent = RobotAgent(robot, site, _CONFIG, secrets.randbits(62) + 1, self._journal,
@@ -103,13 +106,13 @@ class StandIn(FleetRobot):
         now_s = time.monotonic()
         self.agent.latch.keep(self._journal, now_s)
         self._subscriptions.stop_link.publish(now_s, [self])
-        self._fleet.zones.move([self.place] if self.place else [], now_s)
+        self._zones.move([self.place] if self.place else [], now_s)
 
     def send_diagnostics(self, metrics: str) -> None:
         """Send the statuses of an edge node, with the metrics of the whole process."""
         values = [KeyValue(key='metrics', value=metrics),
                   KeyValue(key=ROBOT_KEY, value=self.link.status().to_json())]
-        self._fleet.diagnostics.send(DiagnosticArray(header=self._header, status=[
+        self._diagnostics.send(DiagnosticArray(header=self._header, status=[
             DiagnosticStatus(name=f'/{self.robot}/edge', message=self._health, values=values,
                              hardware_id=self._wire.site_id),
             self._status.refilled(time.monotonic())]))
