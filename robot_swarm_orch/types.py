@@ -32,8 +32,8 @@ if TYPE_CHECKING:
     import numpy as np
 
 __all__ = [
-    'Ack', 'Alarm', 'ALARM', 'AlarmEnd', 'Amendment', 'AuditNote', 'BARS', 'Blockage',
-    'ButtonPress', 'Cancellation', 'Clearance', 'Command', 'CommandKind', 'Confirm',
+    'Ack', 'Alarm', 'ALARM', 'AlarmEnd', 'Amendment', 'AuditNote', 'BARS', 'BATTERY_ESTIMATED',
+    'Blockage', 'ButtonPress', 'Cancellation', 'Clearance', 'Command', 'CommandKind', 'Confirm',
     'Confirmation', 'content_digest', 'COUNTER_BITS',
     'COUNTER_MASK', 'Counters', 'DeviceRequest', 'DeviceState', 'DOCK_FAILED', 'Drain',
     'EmergencyStop', 'Enrolment', 'first_seq', 'FleetView', 'FloorNews', 'FULL_STREET', 'Grant',
@@ -42,9 +42,9 @@ __all__ = [
     'LoadRequest', 'LoadStatus', 'LogLine', 'Mode', 'Motion', 'NO_PAYLOAD', 'NO_PLACE', 'Nodes',
     'Odometry', 'OPEN', 'Order', 'OrderEvent', 'OrderKind', 'OrderState', 'OrderStatus', 'Outcome',
     'Parameters', 'Pause', 'Peer', 'Pose', 'quick', 'QUIET', 'Reason', 'Report', 'Safety', 'Scan',
-    'Settlement', 'SHUT', 'Sight', 'Sighting', 'SiteChange', 'SlotWord', 'STANDSTILL',
-    'Stranding', 'Takeover', 'Together', 'UNDOCK', 'UNDOCK_FAILED', 'Unloading', 'Vow',
-    'WAY_NODES_MAX', 'WAY_START_MAX_S', 'Ways']
+    'Settlement', 'SHUT', 'Sight', 'Sighting', 'SiteChange', 'SlotWord', 'SPEED_ESTIMATED',
+    'STANDSTILL', 'Stranding', 'Takeover', 'Together', 'UNDOCK', 'UNDOCK_FAILED', 'Unloading',
+    'Vow', 'WAY_NODES_MAX', 'WAY_START_MAX_S', 'Ways']
 
 COUNTER_BITS = 32
 COUNTER_MASK = (1 << COUNTER_BITS) - 1
@@ -99,6 +99,11 @@ DOCK_FAILED, UNDOCK_FAILED = 'dock_failed', 'undock_failed'
 
 LOAD_UNKNOWN = 'load_unknown'
 """The error of a robot that avoids the lanes for empty robots, as its payload device is silent."""
+
+SPEED_ESTIMATED, BATTERY_ESTIMATED = 'speed_estimated', 'battery_estimated'
+"""Entries of `Report.errors` that are no faults: a VDA 5050 vehicle has not measured the value."""
+
+_ESTIMATES = {SPEED_ESTIMATED: 'speed', BATTERY_ESTIMATED: 'battery'}
 
 NO_PAYLOAD = 'no_payload'
 """The reason (CommandAck.reason) of a robot whose payload node does not speak."""
@@ -221,6 +226,16 @@ class Report:
     def may_carry(self) -> bool:
         """Return whether the robot keeps out of the lanes for empty robots."""
         return self.carrying or LOAD_UNKNOWN in self.errors
+
+    @property
+    def estimated(self) -> Tuple[str, ...]:
+        """Return which of `speed` and `battery` are estimates, not measurements."""
+        return tuple(_ESTIMATES[code] for code in self.errors if code in _ESTIMATES)
+
+    @property
+    def faults(self) -> Tuple[str, ...]:
+        """Return `errors` without the entries that only mark an estimate."""
+        return tuple(code for code in self.errors if code not in _ESTIMATES)
 
 
 class Vow(NamedTuple):

@@ -52,7 +52,8 @@ def facts_of(report: Report) -> Document:
         'order_id': report.order_id or None, 'carrying': report.carrying,
         'held': list(report.held), 'wanted': list(report.wanted),
         'goal': report.goal if report.goal >= 0 else None,
-        'emergency_stop': report.emergency_stop, 'errors': list(report.errors),
+        'emergency_stop': report.emergency_stop, 'errors': list(report.faults),
+        'estimated': list(report.estimated),
         'passing': report.passing.name.lower(), 'is_heard': True}
 
 

@@ -91,7 +91,7 @@ def _robot_row(robot: str, mode: Mode, report, last=None, site=None) -> dict:
         row.update(
             x_m=round(report.pose.x_m, 2), y_m=round(report.pose.y_m, 2),
             speed_mps=round(report.speed_mps, 2), safety=report.safety.name,
-            order=report.order_id, errors=list(report.errors),
+            order=report.order_id, errors=list(report.faults), estimated=list(report.estimated),
             battery=None if report.battery != report.battery else round(report.battery, 3))
     return row
 
@@ -113,4 +113,5 @@ def _robot_line(row: dict) -> str:
     return (line + f'{row["x_m"]:8.2f}{row["y_m"]:8.2f}{row["speed_mps"]:6.2f}  {battery:8}'
             f'{row["safety"].lower():12}{row["order"]}'
             + (f' ({row["reason"]})' if 'wait' in row else '')
-            + ''.join(f'  {e}' for e in row['errors']))
+            + ''.join(f'  {e}' for e in row['errors'])
+            + ''.join(f'  {name} estimated' for name in row.get('estimated', ())))

@@ -22,6 +22,7 @@ from robot_swarm_orch.edge.reservation.reserved_nodes import PassingRequest
 from robot_swarm_orch.edge.tick.passing import usable_nodes
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.edge.track.vehicle_position import catch_up, estimate_on_base
 from robot_swarm_orch.site.passing import allows_passing
 from robot_swarm_orch.types import FleetView, Motion, Nodes, Odometry, Reason, Safety
 
@@ -52,6 +53,10 @@ class VehicleMode(PluginMode):
     def localize(self, agent: AgentState, track: Track, odometry: Odometry,
                  estimate: Odometry) -> None:
         """Locate the vehicle; a corridor begins once it is granted and the old order has ended."""
+        if not agent.where.is_passing:
+            assert agent.guide is not None
+            catch_up(track, agent.guide.committed, odometry.pose,
+                     agent.config.position_error_m - odometry.pose_error_m)
         super().localize(agent, track, odometry, estimate)
         corridor, vehicle = agent.corridor, vehicle_of(agent)
         if corridor.plan is None:
@@ -106,6 +111,10 @@ class VehicleMode(PluginMode):
 
     def drive(self, agent: AgentState, tick: Tick) -> Motion:
         """Give the vehicle its base; return its velocity."""
+        track, odometry, estimate = position(agent, tick)
+        assert tick.base is not None
+        agent.steering.shape(tick.base, track)  # a change of direction is a stop too
+        tick.estimate = estimate_on_base(tick.base, odometry.pose, estimate)
         motion = super().drive(agent, tick)
         report_obstruction(agent)
         return motion

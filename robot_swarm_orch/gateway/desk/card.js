@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { command, commands, facts, head, incidentView, linkTo, reported, whyView } from './card_parts.js';
+import { chargeOf, command, commands, facts, head, incidentView, linkTo, reported, speedOf, whyView } from './card_parts.js';
 import { el, lasting } from './dom.js';
 import { ENDED } from './orders.js';
 import { openOrderForm } from './pages/order_form.js';
@@ -78,8 +78,8 @@ function robotCard(desk, robot, why) {
       ['Load', told.carrying === null ? 'unknown' : reported(robot, incident && !told.is_heard
         ? incident.load_id ?? 'none'
         : told.carrying ? orders.find((order) => order.load_id)?.load_id ?? 'on board' : 'none')],
-      ['Battery', told.battery === null ? 'unknown' : reported(robot, `${Math.round(100 * told.battery)} %`)],
-      ['Speed', !past.isTold && (told.is_heard ? `${Math.abs(robot.speed).toFixed(1)} m/s` : 'unknown')],
+      ['Battery', told.battery === null ? 'unknown' : reported(robot, chargeOf(robot))],
+      ['Speed', !past.isTold && (told.is_heard ? speedOf(robot) : 'unknown')],
       ['Standing for', standing > 5 && lasting(standing)],
       ['Location', near < 0 || desk.incidents.isAway(name) ? null : reported(robot, floor.describe(near))],
       ['Reports', reported(robot, told.errors.join('; ').replaceAll('_', ' '))]]),

@@ -47,6 +47,15 @@ export function reported({ facts: told }, value) {
   return told.is_heard || !value ? value : el('span', { className: 'old' }, value, ' (last known)');
 }
 
+/** @param {import('./fleet.js').Robot} robot @param {'speed' | 'battery'} name */
+const estimateNote = (robot, name) => (robot.facts.estimated?.includes(name) ? ' (estimated)' : '');
+
+/** A known state of charge. @param {import('./fleet.js').Robot} robot */
+export const chargeOf = (robot) => `${Math.round(100 * (robot.facts.battery ?? 0))} %${estimateNote(robot, 'battery')}`;
+
+/** @param {import('./fleet.js').Robot} robot */
+export const speedOf = (robot) => `${Math.abs(robot.speed).toFixed(1)} m/s${estimateNote(robot, 'speed')}`;
+
 /** What is wrong with a robot, and the button that recovers it.
  * @param {Desk} desk @param {import('./incidents.js').Incident} incident @param {Why | null} [why]
  * @returns {Part[]} */

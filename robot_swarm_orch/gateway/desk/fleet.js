@@ -9,7 +9,8 @@
  *
  * @typedef {{mode: string, limited_by: string, battery: number | null, order_id: string | null,
  *   carrying: boolean, held: number[], wanted: number[], goal: number | null,
- *   emergency_stop: boolean, errors: string[], passing: string, is_heard: boolean, is_unenrolled?: boolean,
+ *   emergency_stop: boolean, errors: string[], estimated?: string[],
+ *   passing: string, is_heard: boolean, is_unenrolled?: boolean,
  *   recorded?: import('./standstills.js').Recorded}} Facts
  * @typedef {{number: number, time: number, is_full?: boolean, names?: string[], places: number[],
  *   facts?: Record<string, Partial<Facts>>}} Frame  as the topic `frames` of /ws tells it

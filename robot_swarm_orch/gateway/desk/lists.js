@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { attentionView } from './attention_list.js';
-import { reported } from './card_parts.js';
+import { chargeOf, reported } from './card_parts.js';
 import { button, el, lasting } from './dom.js';
 import { titleOf } from './obstacles.js';
 import { lateness, stateLabel, taskOf } from './pages/order_labels.js';
@@ -109,7 +109,7 @@ export const LISTS = {
     return table(['Robot', 'Status', 'Battery'], robots, (robot) => ({
       name: robot.name, act: () => desk.choose({ robot: robot.name }), severity: severityOf(desk, robot) || undefined,
       cells: [[stateOf(desk, robot).label],
-        [robot.facts.battery === null ? '' : reported(robot, `${Math.round(100 * robot.facts.battery)} %`)]],
+        [robot.facts.battery === null ? '' : reported(robot, chargeOf(robot))]],
     }), 'All robots', 'No robots yet.');
   },
 

@@ -92,6 +92,8 @@ class ToldRobot(BaseModel):
     errors: List[str]
     last_place: Optional[ToldLastPlace] = Field(
         None, description='last known position if the leader gets no reports from it; else null')
+    estimated: List[str] = Field(
+        [], description='which of `speed` and `battery` are estimates, not measurements')
 
 
 class ToldRobots(BaseModel):
@@ -405,7 +407,8 @@ def tell_robot(name: str, view: FleetView, report: Optional[Report] = None,
             'limited_by': report.safety.name.lower(), 'emergency_stop': report.emergency_stop}
     return ToldRobot(
         robot=name, mode=mode.name.lower(), is_paused=name in view.paused or '*' in view.paused,
-        is_drained=name in view.drained, errors=list(report.errors) if report else [],
+        is_drained=name in view.drained, errors=list(report.faults) if report else [],
+        estimated=list(report.estimated) if report else [],
         last_place=site and tell_last_place(name, view, site), **known)
 
 

@@ -211,7 +211,7 @@ def place_of(told: Mapping[str, Json], address: Address) -> Optional[Place]:
 def motion_of(told: Mapping[str, Json]) -> Optional[Motion]:
     """Return how fast a state or visualization message says that the vehicle is."""
     velocity = member(told, 'velocity', dict, None)
-    if not velocity:
+    if not velocity or velocity.get('vx') is None:  # each component is optional
         return None
     motion = Motion(hypot(number(velocity, 'vx', 0.0), number(velocity, 'vy', 0.0)),
                     number(velocity, 'omega', 0.0))

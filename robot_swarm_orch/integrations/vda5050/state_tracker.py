@@ -3,7 +3,7 @@
 """Tracks the latest state of one vehicle, and decides whether it is fit to drive."""
 
 from dataclasses import replace
-from math import hypot, inf, nan
+from math import hypot, inf, isnan, nan
 from typing import Dict, Iterator, Mapping, Optional, Tuple
 
 from robot_swarm_orch.errors import WireError
@@ -28,6 +28,10 @@ _DRIVING_MPS = 0.1
 _SPAN_S = 0.3
 # A message that comes this long after a last will was not merely under way [s].
 _OUTLIVED_S = 5.0
+# An older position is taken after this long, because the vehicle's clock may have been set [s].
+_OVERTAKE_S = 1.0
+# What a vehicle reports that only knows a bad and a good battery level (2.x, section 6.10.6).
+_COARSE_CHARGES = (0.2, 0.8)
 
 
 class StateTracker:
@@ -46,9 +50,12 @@ class StateTracker:
         self.place: Optional[Place] = None
         self.place_s = -inf
         self.motion = STANDSTILL
+        self.is_speed_estimated = False  # from its positions, because it reports no velocity
+        self._has_exact_charge = False
         self.refused: Dict[str, int] = {}
         self._address, self._options, self._maps = address, options, maps
         self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
+        self._place_stamp = ''                    # the timestamp of `place`
         self._connected: Tuple[object, ...] = ()  # the last connection message
         self._connected_s = -inf                  # and when it came
         self._last_refused, self._last_refused_s = '', -inf
@@ -77,7 +84,7 @@ class StateTracker:
             place, motion = place_of(told, self._address), motion_of(told)
             self._check_age(kind, told)
             if self.state is not STARTING:
-                self._move(place, motion)
+                self._move(self._unless_overtaken(place, told), motion)
         elif told.get('operatingMode') == STARTUP:
             self._stamps.clear()
             self._keep(STARTING)
@@ -85,12 +92,15 @@ class StateTracker:
             state = state_of(told, self._address)
             self._check_age(kind, told)
             self._keep(state)
-            self._move(state.place, state.motion if state.driving else STANDSTILL)
+            self._move(self._unless_overtaken(state.place, told),
+                       state.motion if state.driving else STANDSTILL)
             return state
         return None
 
     def _keep(self, state: State) -> None:
         self.state, self.state_s = state, self.now_s
+        if not isnan(state.battery) and state.battery not in _COARSE_CHARGES:
+            self._has_exact_charge = True
         # A broker can publish the will of a dead connection after the vehicle has reconnected.
         if (self.connection == self._address.dialect['broken']
                 and self.now_s - self._connected_s >= _OUTLIVED_S):
@@ -116,6 +126,18 @@ class StateTracker:
             raise WireError(f'out of order: number {stamp[1]} arrived after {last[1]}')
         self._stamps[kind] = (*stamp, self.now_s)
 
+    def _unless_overtaken(self, place: Optional[Place], message: Mapping[str, Json]
+                          ) -> Optional[Place]:
+        """Return a position, or None if a newer one has just come on the other topic."""
+        stamp = message.get('timestamp')
+        if place is None or not isinstance(stamp, str):
+            return place
+        is_comparable = len(stamp) == len(self._place_stamp)
+        if is_comparable and stamp < self._place_stamp and self.now_s - self.place_s < _OVERTAKE_S:
+            return None
+        self._place_stamp = stamp
+        return place
+
     def _move(self, place: Optional[Place], motion: Optional[Motion]) -> None:
         if place is not None:
             known = self._maps.get(place.map_id)
@@ -125,10 +147,11 @@ class StateTracker:
             self.place, self.place_s = place, self.now_s
         if motion is not None:
             self.motion, self._mark = motion, None if place is None else (place, self.now_s)
+            self.is_speed_estimated = False
         elif self.state is not None and self.state.driving:
-            self.motion = self._measured_motion(place, self.state)
+            self.motion, self.is_speed_estimated = self._estimated_motion(place, self.state), True
 
-    def _measured_motion(self, place: Optional[Place], state: State) -> Motion:
+    def _estimated_motion(self, place: Optional[Place], state: State) -> Motion:
         """Return the speed of a driving vehicle that reports none, from its positions."""
         speed_mps = self.motion.speed_mps
         if place is not None:
@@ -172,6 +195,11 @@ class StateTracker:
         """Return how full the battery is, 0 to 1; NaN: unknown."""
         return (self.state.battery if self.state is not None and self._is_recent(self.state_s)
                 else nan)
+
+    @property
+    def is_battery_estimated(self) -> bool:
+        """Return whether the vehicle has so far reported only a good or a bad battery level."""
+        return not (self._has_exact_charge or isnan(self.battery))
 
     @property
     def is_by_hand(self) -> bool:

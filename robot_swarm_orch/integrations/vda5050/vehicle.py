@@ -51,7 +51,9 @@ from robot_swarm_orch.integrations.vda5050.pause import Pause
 from robot_swarm_orch.integrations.vda5050.route_stops import RouteStops
 from robot_swarm_orch.integrations.vda5050.session import Session
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Nodes, Odometry
+from robot_swarm_orch.types import (
+    BATTERY_ESTIMATED, LoadAction, LoadReading, LoadRequest, Motion, Nodes, Odometry,
+    SPEED_ESTIMATED)
 
 # A vehicle whose place is not known is off by more than any bound [m].
 _LOST_M = 1000.0
@@ -276,11 +278,16 @@ class Vehicle:
         return self._diagnosis.is_unavailable
 
     def amend(self, outputs: Outputs) -> Outputs:
-        """Return the agent's outputs, with a report that says if the vehicle takes no orders."""
-        report = outputs.report
-        if report is None or not self.is_unavailable:
+        """Return the agent's outputs, with a report that has what only the adapter knows."""
+        report, tracker = outputs.report, self.ears
+        if report is None:
             return outputs
-        return replace(outputs, report=replace(report, errors=(*report.errors, 'unavailable')))
+        codes = [code for code, applies in (
+            ('unavailable', self.is_unavailable), (SPEED_ESTIMATED, tracker.is_speed_estimated),
+            (BATTERY_ESTIMATED, tracker.is_battery_estimated)) if applies]
+        if not codes:
+            return outputs
+        return replace(outputs, report=replace(report, errors=(*report.errors, *codes)))
 
     def conditions(self) -> List[Condition]:
         """Return all that is wrong with the vehicle, what stops it first."""

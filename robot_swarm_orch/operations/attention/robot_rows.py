@@ -96,7 +96,7 @@ def _other_fault(picture: Picture, report: Report) -> Optional[Row]:
     """Return any other cause of `swarm why` that needs a person."""
     robot = report.robot
     if report.safety in _ORDINARY and not (
-            report.errors or picture.lacks.get(robot) or robot in picture.safeties):
+            report.faults or picture.lacks.get(robot) or robot in picture.safeties):
         return None
     cause = cause_of(picture, robot)
     if cause.kind in _LISTED_OTHERWISE or not cause.text.needing_person():

@@ -348,10 +348,12 @@ class Why(ReasonTable):
                        '{waiting} for {target}, but a load in that deep lane is in the way', '',
                        'move the load away, and mark its place as empty')
     BATTERY = Row(PERSON, ERROR,
-                  'is stopped{at}: its battery is at {percent:.0f} %, and it gets no orders', '',
+                  'is stopped{at}: its battery is at {percent:.0f} %{battery_note}, and it '
+                  'gets no orders', '',
                   'check that a charger is free and reachable, or move the robot to one',
                   link='is stopped{at} with an empty battery')
-    NEARLY_EMPTY = BATTERY.variant('is nearly empty: its battery is at {percent:.0f} %')
+    NEARLY_EMPTY = BATTERY.variant(
+        'is nearly empty: its battery is at {percent:.0f} %{battery_note}')
     PAUSED = Row(PERSON, WARNING,
                  'is idle{at}: an operator paused it or its area, so it gets no orders', '',
                  *_RESUME, link='is paused{at}')
@@ -384,7 +386,7 @@ class Why(ReasonTable):
 
     # It works, or could
     PAYLOAD = Row(NOBODY, INFO, 'is {doing}{at}')
-    DRIVING = Row(NOBODY, INFO, 'is driving to {goal}{order} at {speed_mps:.1f} m/s',
+    DRIVING = Row(NOBODY, INFO, 'is driving to {goal}{order} at {speed_mps:.1f} m/s{speed_note}',
                   link='is driving to {goal}')
     UNLIMITED = DRIVING.variant(DRIVING.text + ', and nothing limits it', DRIVING.text,
                                 link=DRIVING.link)
@@ -400,11 +402,12 @@ class Why(ReasonTable):
     BETWEEN_STEPS = Row(NOBODY, INFO, 'is between two steps of order {order}')
     DETAINED = Row(AS_CAUSE, WARNING, 'is parked with its load: {why}')
     CHARGER_QUEUE = Row(NOBODY, WARNING, 'is waiting for a working charger: its battery is at '
-                        '{percent:.0f} %', '',
+                        '{percent:.0f} %{battery_note}', '',
                         'check that a charger is free and reachable if this lasts')
-    CHARGING = Row(NOBODY, INFO, 'is charging at {charger}: its battery is at {percent:.0f} %')
+    CHARGING = Row(NOBODY, INFO,
+                   'is charging at {charger}: its battery is at {percent:.0f} %{battery_note}')
     RETURNING = CHARGING.variant('is about to return to {charger}: its battery is at '
-                                 '{percent:.0f} %')
+                                 '{percent:.0f} %{battery_note}')
     NEWCOMER = Row(NOBODY, INFO, 'is stopped: it was enrolled and is waiting for its first order, '
                    'or for `swarm resume --robot {robot}`',
                    'was just added, and is waiting for its first order', link='was enrolled there '

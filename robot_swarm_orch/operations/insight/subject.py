@@ -93,3 +93,11 @@ class Subject:
     @property
     def percent(self) -> float:
         return 100.0 * self.report.battery
+
+    @property
+    def battery_note(self) -> str:
+        return ' (estimated)' if 'battery' in self.report.estimated else ''
+
+    @property
+    def speed_note(self) -> str:
+        return ' (estimated)' if 'speed' in self.report.estimated else ''

@@ -58,8 +58,13 @@ def _row(picture, robot, stall):
                    '-' if last is None else picture.place(last.node)
                    or f'{last.x_m:.1f} {last.y_m:.1f}', '', '-', says, cause.kind)
     return Row(robot, report.mode.name.lower(), _place(picture, report), report.order_id,
-               '-' if isnan(report.battery) else f'{100.0 * report.battery:.0f} %', says,
-               cause.kind, waited_s)
+               _battery(report), says, cause.kind, waited_s)
+
+
+def _battery(report: Report) -> str:
+    if isnan(report.battery):
+        return '-'
+    return f'{"~" if "battery" in report.estimated else ""}{100.0 * report.battery:.0f} %'
 
 
 def _says(cause: Cause) -> str:

@@ -42,6 +42,6 @@ class StopTrigger:
             return reason.name.lower()
         if outputs.report is not None and outputs.report.errors != self._errors:
             known, self._errors = (*self._errors, LOAD_UNKNOWN), outputs.report.errors
-            if set(self._errors).difference(known):
+            if set(outputs.report.faults).difference(known):
                 return ERROR
         return None

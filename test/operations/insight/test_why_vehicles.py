@@ -2,10 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm why` names what stops a VDA 5050 vehicle, although its agent would let it work."""
 
+from dataclasses import replace
+
 import pytest
+from robot_swarm_orch.gateway.frames import facts_of
 from robot_swarm_orch.integrations.vda5050.conditions import by_key, Condition
+from robot_swarm_orch.operations.insight.top import rows
 from robot_swarm_orch.operations.insight.why import explain
-from robot_swarm_orch.types import Reason
+from robot_swarm_orch.types import BATTERY_ESTIMATED, Reason, SPEED_ESTIMATED
 from test_why import picture, report
 
 FATAL = Condition(2, 'reports the FATAL error driveFault', 'error')
@@ -36,3 +40,13 @@ def test_a_rejected_login_is_not_blamed_on_the_vehicle():
                   Condition(2, 'cannot be reached: Not authorized', 'broker'),
                   Condition(1, 'was never heard on the broker', 'connection')).text
     assert 'cannot be reached: Not authorized; check the broker' in text
+
+
+@pytest.mark.parametrize('errors, speed, battery', [
+    ((), '1.0 m/s', '80 %'), ((SPEED_ESTIMATED,), '1.0 m/s (estimated)', '80 %'),
+    ((BATTERY_ESTIMATED,), '1.0 m/s', '~80 %')])
+def test_an_estimate_is_marked_and_is_no_error(errors, speed, battery):
+    seen = replace(report('r1', goal=7), speed_mps=1.0, battery=0.8, errors=errors)
+    assert f'at {speed}, and' in answer(seen).text
+    assert [row.battery for row in rows(picture(seen))] == [battery]
+    assert not facts_of(seen)['errors'] and len(facts_of(seen)['estimated']) == len(errors)

@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { command, facts as factList, incidentView, reported, whyView } from '../card_parts.js';
+import { chargeOf, command, facts as factList, incidentView, reported, speedOf, whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { ENDED } from '../orders.js';
 import { Poll } from '../poll.js';
@@ -38,7 +38,7 @@ export function batteryOf(robot) {
   const { battery } = robot.facts;
   return battery === null ? 'unknown' : reported(robot, el(
     'span', { className: 'battery', 'data-low': battery < BATTERY_LOW || null },
-    el('meter', { value: battery, 'aria-hidden': true }), `${Math.round(100 * battery)} %`));
+    el('meter', { value: battery, 'aria-hidden': true }), chargeOf(robot)));
 }
 
 /** The nearest place, '' if none is near. @param {Desk} desk @param {Robot} robot */
@@ -160,7 +160,7 @@ export class RobotPage {
       ['Load', reported(robot, incident && !facts.is_heard ? incident.load_id ?? 'none'
         : facts.carrying ? 'on board' : 'none')],
       ['Near', reported(robot, placeOf(desk, robot))], ['Destination', destinationOf(desk, robot)],
-      ['Speed', facts.is_heard ? `${Math.abs(robot.speed).toFixed(1)} m/s` : 'unknown'],
+      ['Speed', facts.is_heard ? speedOf(robot) : 'unknown'],
       ['Errors', reported(robot, facts.errors.join('; '))]];
     // Pausing and being out of service have their rows and buttons already.
     const causes = why?.causes.filter(({ kind }) => !['drained', 'paused'].includes(kind)) ?? [];
