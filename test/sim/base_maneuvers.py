@@ -72,7 +72,9 @@ def errand(base, maneuver, seed, each_tick=lambda fleet: None, duration_s=120):
         nonlocal last_s, obeyed_s
         agent, dt, last_s = fleet.robots['r001'].agent, fleet.now_s - last_s, fleet.now_s
         world.obstacles = (Obstacle(2.5, 0.0, 0.2, 'box'),) * (has_box and fleet.now_s < 20.0)
-        if world.v[0] or world.w[0] or agent.motion == STANDSTILL:
+        outputs = run.fleet.robots['r001'].outputs
+        commanded = STANDSTILL if outputs is None else outputs.motion
+        if world.v[0] or world.w[0] or commanded == STANDSTILL:
             obeyed_s = fleet.now_s
         done.turns += abs(world.w[0]) * dt / (2.0 * pi)
         done.ignored_s = max(done.ignored_s, fleet.now_s - obeyed_s)
