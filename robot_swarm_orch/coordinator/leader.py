@@ -159,7 +159,7 @@ class Leader:
         batch = (*self.requests.due(now_s),  # operator commands
                  *self._lost_work.due(),
                  *self._missed_deadlines(),
-                 *self._repeat_orders(),
+                 *self._repeat_orders(now_s),
                  *self._advance_site_change(now_s),
                  *self._command_results(),
                  *self.commanding.due(now_s))  # the next steps of running orders
@@ -206,9 +206,11 @@ class Leader:
         missed = self._containment.call('statistics', (), self._tally.missed)
         return [events.DeadlinesMissed(missed)] if missed else ()
 
-    def _repeat_orders(self) -> Events:
-        return self._containment.run('repetition', self._drop_dispatch, lambda: (
-            self.intake.repetitions(self.dispatch.fleet.queue.later.next_ones()))) or ()
+    def _repeat_orders(self, now_s: float) -> Events:
+        def repeat() -> Events:
+            later = self.dispatch.fleet.queue.later
+            return [*self.intake.repetitions(later.next_ones(now_s)), *later.corrections()]
+        return self._containment.run('repetition', self._drop_dispatch, repeat) or ()
 
     def _advance_site_change(self, now_s: float) -> Events:
         return self.changing.due(lambda number: self.reports.is_quiet(now_s, number))

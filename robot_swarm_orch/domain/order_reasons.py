@@ -188,6 +188,8 @@ class OrderReason(Bar):
     CANCELLED_BY = Need(NOBODY, INFO, 'cancelled by {operator}')
     CANCELLED = Need(NOBODY, INFO, 'cancelled')
     SKIPPED = Need(NOBODY, INFO, 'skipped, because its schedule is paused')
+    CLOCK_SET_BACK = Need(NOBODY, INFO, 'replaced by an earlier repetition, because the clock was '
+                          'set back')
     AFTER_CANCELLED = Need(NOBODY, INFO,
                            'order {order:s}, after which it was to come, was cancelled')
     AFTER_FAILED = Need(PERSON, ERROR, 'order {order:s}, after which it was to come, has failed')

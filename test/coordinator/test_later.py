@@ -11,9 +11,10 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
 from robot_swarm_orch.coordinator.assignment.order_urgency import Urgencies
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
-from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
+from robot_swarm_orch.coordinator.assignment.scheduled_orders import CONFIRM_S, ScheduledOrders
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.derived_orders import first_of
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.routing.planning import Planner
@@ -35,7 +36,7 @@ def later(floor, clock, nodes=()):
 
 def repeat(floor, orders):
     """Do what a leader does with repeated orders whose moment has come."""
-    for order, following in orders.next_ones():
+    for order, following in orders.next_ones(0.0) or orders.next_ones(CONFIRM_S):
         floor.apply(following, ev.OrderRepeated(order.order_id))
 
 
@@ -112,11 +113,11 @@ def test_a_repeated_order_begins_once_its_next_one_waits_with_the_same_terms_but
     floor.apply(ev.OrderPlaced('o', 't', 1, 's0', 'd0', '', 7, 2000.0, not_before_s=1060.0,
                                repeat='daily 00:17 UTC'))
     orders = later(floor, clock)
-    assert orders.holds(floor.order()) and orders.next_ones() == []
+    assert orders.holds(floor.order()) and orders.next_ones(0.0) == []
     clock[0] = 1060.0
     assert orders.due() == ['o'] and orders.holds(floor.order())
     repeat(floor, orders)
-    assert not orders.holds(floor.order()) and orders.next_ones() == []
+    assert not orders.holds(floor.order()) and orders.next_ones(0.0) == []
     following = floor.order('o.19700102T0017')
     assert (following.priority, following.repeat) == (7, 'daily 00:17 UTC')
     assert following.not_before_s == 1020.0 + day_s
@@ -136,6 +137,64 @@ def test_a_new_leader_goes_on_with_a_series_and_leaves_out_what_was_missed(clock
     assert not orders.holds(floor.order())
 
 
+DAY_S = 86_400.0
+START_S = 1000 * DAY_S  # 1972-09-27
+
+
+def waiting_after(floor, clock, *days):
+    """Let a new leader run on each of some days; return the ids that carry the series on."""
+    for day in days:
+        clock[0] = START_S + day * DAY_S
+        floor.state = FleetState.restore(floor.state.snapshot())
+        orders = later(floor, clock)
+        for order_id in floor.state.waiting:
+            orders.holds(floor.order(order_id))
+        repeat(floor, orders)
+        floor.apply(*orders.corrections())
+    return [one for one in floor.state.waiting if floor.order(one).repeat]
+
+
+def daily(*enabled):
+    floor = Floor()
+    floor.apply(ev.LedgerOpened(), ev.ReasonCodesEnabled(), *enabled)
+    floor.place('o', not_before_s=START_S + 0.5 * DAY_S, repeat='daily 12:00 UTC')
+    return floor
+
+
+@pytest.mark.parametrize('days, waiting', [
+    ((500, 0), 'o.19720928T1200'),
+    ((500, 900, 0), 'o.19720928T1200'),
+    ((500, 501, 502, 2), 'o.19720929T1200'),
+    ((-500, 0), 'o'),
+    ((3, -500, 3), 'o.19720930T1200'),
+    ((3, 0, 1.6, 2.6), 'o.19720930T1201')],
+    ids=['ahead', 'twice', 'for_days', 'behind', 'behind_after_outage', 'withdrawn_day_comes'])
+def test_a_series_goes_on_once_a_wrong_clock_is_corrected(clock, days, waiting):
+    assert waiting_after(daily(ev.SequenceBindingEnabled()), clock, *days) == [waiting]
+
+
+def test_a_date_that_is_wrong_for_some_seconds_changes_nothing(clock):
+    floor, clock[0] = daily(), START_S + 500 * DAY_S
+    orders = later(floor, clock)
+    assert orders.holds(floor.order()) and not any(map(orders.next_ones, (0.0, 50.0)))
+    clock[0] = START_S
+    assert orders.next_ones(0.0) == [] and orders.due() == []
+    clock[0] = START_S + 0.5 * DAY_S
+    assert orders.due() == ['o'] and orders.holds(floor.order()) and orders.next_ones(0.0)
+
+
+def test_a_paused_series_stays_paused_when_the_clock_is_corrected(clock):
+    floor = daily(ev.SequenceBindingEnabled())
+    floor.apply(ev.SchedulePaused('o'))
+    assert waiting_after(floor, clock, 500, 0) == ['o.19720928T1200']
+    assert floor.order('o.19720928T1200').is_paused
+
+
+def test_no_gap_is_logged_while_a_coordinator_could_not_read_it(clock):
+    floor = daily()
+    assert not floor.order(*waiting_after(floor, clock, 500)).gap_s
+
+
 def test_a_series_ends_with_the_order_that_waits(clock):
     floor = Floor()
     floor.place('o', not_before_s=1020.0, repeat='daily 00:17 UTC')
@@ -143,7 +202,7 @@ def test_a_series_ends_with_the_order_that_waits(clock):
     clock[0] = 1060.0
     assert orders.holds(floor.order())
     floor.apply(ev.OrderCancelled('o'))
-    assert orders.next_ones() == [] and not floor.state.live
+    assert orders.next_ones(0.0) == [] and not floor.state.live
 
 
 @pytest.mark.parametrize('deadline_s, becomes_s', [(0.0, 0.0), (220.0, 1140.0), (5000.0, 5000.0)])

@@ -14,24 +14,36 @@ A repeated order begins once its next one is in the log, with the same terms but
 goes on whoever leads, and it ends with the one that waits. What fell into a time without a leader
 is done once, and not again for each moment that was missed. A paused series goes on in the same
 way, but each of its orders is canceled when its moment comes.
+
+A clock that is far ahead looks like a time without a leader. A series therefore skips occurrences
+only once the date has lasted for `CONFIRM_S`. It remembers that gap, and returns to it if the
+clock does. A clock that is behind changes no series.
 """
 
+from dataclasses import replace
 from datetime import datetime, timezone
 from heapq import heappop, heappush
 from math import inf
-from typing import Callable, Dict, List, Sequence, Tuple
+from typing import Callable, Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.coordinator.assignment.batteries.energy import DETOUR, WORK_S
 from robot_swarm_orch.coordinator.assignment.route_costs import along_s, longest, RouteCosts
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state.derived_orders import repetition_of
 from robot_swarm_orch.coordinator.state.earlier_rules import unfinished_rescue
-from robot_swarm_orch.coordinator.state.events import OrderPlaced
+from robot_swarm_orch.coordinator.state.events import OrderPlaced, RepetitionWithdrawn
+from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.dig_orders import cause_of
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.domain.recurrence import next_id, next_or_week_s
+
+CONFIRM_S = 60.0
+"""Time in which a server that has started with a wrong date can correct it [s]."""
+
+_BETWEEN_MAX_S = 8 * 86_400.0  # no two occurrences of a series are further apart
 
 
 class ScheduledOrders:
@@ -50,9 +62,13 @@ class ScheduledOrders:
         self._wake_s: Dict[str, float] = {}  # order -> its newest entry there
         self._to_repeat: Dict[str, None] = {}  # ids of orders whose next ones are to be placed
         self._paused_s: Dict[str, float] = {}  # order of a paused series -> its moment
+        self._after_gap: Dict[str, Tuple[float, ...]] = {}  # waiting repetition -> its `gap_s`
+        self._gap_seen_s: Dict[str, float] = {}  # order -> since when it would skip, steady time
 
     def holds(self, order: OrderRecord) -> bool:
         """Return whether a waiting order can't begin yet; `due` names it when its moment comes."""
+        if order.gap_s and order.repeat:
+            self._after_gap[order.order_id] = order.gap_s
         if self._before(order) or order.after and unfinished_rescue(self._state, order):
             return True  # the end of that one is told
         begin_s = self._begin_s(order)
@@ -94,28 +110,75 @@ class ScheduledOrders:
     def forget(self, order_id: str) -> None:
         """Forget an order that has ended."""
         self._paused_s.pop(order_id, None)
+        self._after_gap.pop(order_id, None)
+        self._gap_seen_s.pop(order_id, None)
         self._wake_s.pop(order_id, None)
         self._drop_stale()
 
-    def next_ones(self) -> List[Tuple[OrderRecord, OrderPlaced]]:
+    def next_ones(self, steady_s: float) -> List[Tuple[OrderRecord, OrderPlaced]]:
         """Return the repeated orders whose moment has come, each with what places its next one."""
         self._to_repeat.update((order_id, None) for order_id, begin_s in self._paused_s.items()
                                if begin_s <= self._ros_time())
         orders = [self._state.live.get(order_id) for order_id in self._to_repeat]
         self._to_repeat.clear()
-        return [(order, self._next_of(order)) for order in orders
-                if order is not None and order.repeat]
+        due = []
+        for order in orders:
+            if order is None or not order.repeat:
+                continue
+            if self._trusts_date(order, steady_s) and self.has_started(order):
+                due.append((order, self._next_of(order)))
+            else:
+                self.holds(order)  # has it looked at again
+        return due
+
+    def _trusts_date(self, order: OrderRecord, steady_s: float) -> bool:
+        """Return whether the date skips no occurrence of a series, or has done so for a while."""
+        with WorkingOn(order):
+            if not _skips(order, self._ros_time()):
+                self._gap_seen_s.pop(order.order_id, None)
+                return True
+        return steady_s - self._gap_seen_s.setdefault(order.order_id, steady_s) >= CONFIRM_S
 
     def _next_of(self, order: OrderRecord) -> OrderPlaced:
         """Return the order that repeats one whose moment has come."""
-        moment_s = order.not_before_s or order.appointment_s
-        at_s = max(moment_s, self._ros_time())
         with WorkingOn(order):
-            while True:
-                at_s = next_or_week_s(order.repeat, at_s, moment_s)
-                order_id = next_id(order.order_id, at_s)
-                if self._state.order(order_id) is None:
-                    return repetition_of(order, order_id, at_s - moment_s)
+            now_s = self._ros_time()
+            following = self._first_after(order, max(_moment_s(order), now_s))
+            if not self._state.binds_sequences:  # a member may run 0.4.0, which knows no gaps
+                return following
+            return replace(following, gap_s=_gap_s(order, now_s))
+
+    def corrections(self) -> List[object]:
+        """Return the events that take each series back into its gap, if the clock is there now."""
+        now_s, decided = self._ros_time(), list[object]()
+        for order_id, (from_s, until_s) in self._after_gap.items():
+            if not from_s - _BETWEEN_MAX_S <= now_s < until_s:
+                continue
+            order = self._state.live.get(order_id)
+            if order is None or not order.repeat:
+                continue
+            with WorkingOn(order):
+                earlier = self._first_after(order, max(from_s, now_s))
+            if _moment_s(earlier) < _moment_s(order):
+                decided += [earlier, RepetitionWithdrawn(order_id)]
+        return decided
+
+    def _first_after(self, order: OrderRecord, after_s: float) -> OrderPlaced:
+        """Return the first repetition of an order after a time that was not placed yet."""
+        moment_s, at_s = _moment_s(order), after_s
+        while True:
+            at_s = next_or_week_s(order.repeat, at_s, moment_s)
+            if order_id := self._free_id(order, at_s):
+                return repetition_of(order, order_id, at_s - moment_s)
+
+    def _free_id(self, order: OrderRecord, at_s: float) -> Optional[str]:
+        """Return the id for an occurrence; if one was withdrawn, that of the next minute."""
+        order_id = next_id(order.order_id, at_s)
+        known = self._state.order(order_id)
+        if known is None:
+            return order_id
+        is_withdrawn = as_reason(known.reason).code is OrderReason.CLOCK_SET_BACK
+        return self._free_id(order, at_s + 60.0) if is_withdrawn else None
 
     def why_not(self, order: OrderRecord) -> str:
         """Return in words why a waiting order can't begin yet, '' if it can."""
@@ -167,3 +230,23 @@ class ScheduledOrders:
         way_s += min(along_s(routes, nodes)[0], routes.longest_s * len(nodes))
         takes_s = DETOUR * way_s * self._pace() + WORK_S * len(nodes)
         return takes_s * (1.0 + 1.0 / max(1, len(self._state.robots)))
+
+
+def _moment_s(order: FlatOrder) -> float:
+    """Return the ROS time of the occurrence that a repeating order stands for."""
+    return order.not_before_s or order.appointment_s
+
+
+def _skips(order: OrderRecord, now_s: float) -> bool:
+    """Return whether the occurrence after that of a repeating order has passed too."""
+    return now_s >= next_or_week_s(order.repeat, _moment_s(order), _moment_s(order))
+
+
+def _gap_s(order: OrderRecord, now_s: float) -> Tuple[float, ...]:
+    """Return the last gap of a series whose order becomes due now; adjacent gaps are joined."""
+    moment_s = _moment_s(order)
+    if not _skips(order, now_s):
+        return order.gap_s
+    if order.gap_s and next_or_week_s(order.repeat, order.gap_s[1], moment_s) >= moment_s:
+        return order.gap_s[0], now_s
+    return moment_s, now_s

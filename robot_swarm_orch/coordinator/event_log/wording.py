@@ -324,6 +324,7 @@ _WORDS = {
     events.LoadStranded: lambda e: f'the load of {e.robot} was left at {e.place}',
     events.DependenciesRepaired: lambda e: (
         'orders that wait for a rescue of an earlier release now follow its outcome'),
+    events.RepetitionWithdrawn: lambda e: f'order {e.order_id} was dated by a wrong clock',
     events.OrderRepeated: lambda e: f'order {e.order_id} is due; its next repetition is scheduled',
     events.OrderSplit: lambda e: f'order {e.order_id} is split into {len(e.parts)} parts',
     events.DeadlinesMissed: lambda e: (

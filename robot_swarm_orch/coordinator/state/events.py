@@ -132,12 +132,14 @@ class OrderPlaced(FlatOrder):
     An order was submitted; once committed it is accepted.
 
     content: its `content_digest` as submitted. place_groups: those of its picks and drops that
-    name a place group.
+    name a place group. gap_s: of a repetition, the ROS times between which its series last
+    skipped occurrences, if it ever did.
     """
 
     spec: OrderSpec
     content: int = 0
     place_groups: Tuple[str, ...] = ()
+    gap_s: Tuple[float, ...] = ()
 
 
 @stored_with_reason(25, 'why')
@@ -437,6 +439,13 @@ class ManualSet:
 @stored(58)
 class OrderRepeated:
     """The next one of a repeated order has been placed, so this one may begin."""
+
+    order_id: str
+
+
+@stored(173)
+class RepetitionWithdrawn:
+    """A clock that was ahead has dated this repetition; an earlier one was just placed instead."""
 
     order_id: str
 

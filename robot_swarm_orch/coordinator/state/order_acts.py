@@ -406,6 +406,17 @@ def repeat(state, event, effects) -> str:
     return ''
 
 
+def withdraw_repetition(state, event, effects) -> str:
+    """Apply a RepetitionWithdrawn."""
+    order = state.live.get(event.order_id)
+    if order is None or not order.repeat:
+        return 'no such repeating order'
+    if order.is_paused:
+        pause_schedule(state, events.SchedulePaused(order.order_id), effects)
+    state.cancel(order, OrderReason.CLOCK_SET_BACK(), effects)
+    return ''
+
+
 def next_of_schedule(state, order_id) -> list:
     """Return the waiting orders that carry on the series of an id: one, or none."""
     series = series_of(order_id)
@@ -442,6 +453,7 @@ APPLY = {
     events.LoadStranded: strand,
     events.OrderSplit: split,
     events.OrderRepeated: repeat,
+    events.RepetitionWithdrawn: withdraw_repetition,
     events.SchedulePaused: pause_schedule,
     events.DeadlinesMissed: miss_deadlines,
     events.SlotsLaid: lay_slots,

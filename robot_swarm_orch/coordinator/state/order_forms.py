@@ -24,7 +24,8 @@ def order_placed(order: Order) -> OrderPlaced:
 
 def record_of(event: OrderPlaced, time_ms: int) -> OrderRecord:
     """Return the record of an order that was accepted at a log time."""
-    return OrderRecord(event.spec, time_ms, content=event.content, place_groups=event.place_groups)
+    return OrderRecord(event.spec, time_ms, content=event.content, place_groups=event.place_groups,
+                       gap_s=event.gap_s)
 
 
 def order_asked(record: OrderRecord) -> Order:

@@ -100,6 +100,7 @@ class OrderRecord(FlatOrder):
     turn: of an order that follows a load (`load_following.py`), its number among all orders.
     has_freed_pick: its pick place is not kept for the load that it carries (`PickPlaceFreed`).
     bound_robot: the robot that has begun a sequence, and must finish it (`sequence_binding.py`).
+    gap_s: see `events.OrderPlaced`.
     """
 
     spec: OrderSpec
@@ -143,6 +144,7 @@ class OrderRecord(FlatOrder):
     turn: int = 0
     has_freed_pick: bool = False
     bound_robot: str = ''
+    gap_s: Tuple[float, ...] = ()
 
     def __post_init__(self) -> None:
         """Give stored sentences of earlier releases their codes."""
