@@ -19,6 +19,7 @@ from typing import List
 
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.retention import delete_surplus
 
 FORMAT = 1
 RESULTS_MAX, PLANS_MAX = 100, 20
@@ -87,6 +88,5 @@ class EditorFiles:
 def _write(path: Path, data: bytes, files_max: int) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     write_whole(path, data)
-    for old in sorted(path.parent.glob('*.json'), key=lambda one: one.stat().st_mtime_ns)[
-            :-files_max]:
-        old.unlink(missing_ok=True)
+    delete_surplus(sorted(path.parent.glob('*.json'), key=lambda one: one.stat().st_mtime_ns),
+                   files_max, path)

@@ -61,6 +61,16 @@ def test_a_short_fault_is_no_alert_and_a_flickering_one_is_one():
     assert [(one.raised_s, one.ended_s) for one in book.alerts()] == [(103.0, 111.0)]
 
 
+@pytest.mark.parametrize('is_there, raised, ended', [([1, 1, 1, 1], 1, 0), ([0, 0, 0, 0], 0, 1)])
+def test_alerts_begin_and_end_after_the_clock_was_set_back(is_there, raised, ended):
+    book = AlertBook()
+    for now_s in range(4 if ended else 1):
+        book.update([FLICKERS], {'fault'}, 1e9 + now_s)
+    for now_s, count in enumerate(is_there, 100):
+        book.update([FLICKERS] * count, {'fault'}, float(now_s))
+    assert (len(book.active), len(book.ended)) == (raised, ended)
+
+
 def test_an_alert_that_cannot_be_checked_stays_and_the_history_is_bounded():
     book = AlertBook()
     many = [Condition('fault', str(number), 'warning', '', '') for number in range(1010)]

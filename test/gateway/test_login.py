@@ -15,6 +15,7 @@ import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.login import passwords, users
+from robot_swarm_orch.gateway.login.sessions import Session, Sessions
 from robot_swarm_orch.gateway.middleware.claims import ClaimRules, is_name, loggable
 from robot_swarm_orch.gateway.middleware.keys import load_keys, make_key, public_part
 from robot_swarm_orch.gateway.middleware.proxies import Proxies
@@ -146,7 +147,7 @@ def test_a_disk_that_cannot_be_written_prevents_neither_sign_in_nor_logout(start
     assert role_of(rig, headers) is None
 
 
-def test_an_expired_session_can_only_stop_and_only_for_a_while(start, tmp_path):
+def test_an_expired_session_can_only_stop_and_only_for_a_while(start):
     rig = start(session_s=100.0)
     headers = sign_in(rig)
     rig.now_s += 101.0
@@ -155,7 +156,20 @@ def test_an_expired_session_can_only_stop_and_only_for_a_while(start, tmp_path):
             ] == [401, 401, 200]
     rig.now_s += 100.0
     assert rig.call('POST', '/emergency-stop', headers=headers).status_code == 401
-    assert role_of(rig, headers) is None and not list((tmp_path / 'sessions').iterdir())
+    assert role_of(rig, headers) is None
+
+
+def test_a_session_is_deleted_only_once_a_steady_clock_confirms_its_expiry(tmp_path):
+    steady_s = [0.0]
+    sessions = Sessions(tmp_path, lambda: steady_s[0])
+    cookie = sessions.add(Session('ann', 'admin', '', '', 1100.0, 1200.0))
+
+    def is_kept(wall_s, later_s):
+        steady_s[0] += later_s
+        asyncio.run(sessions.synchronize(wall_s))
+        return sessions.get(cookie) is not None or any(tmp_path.iterdir())
+    assert is_kept(1e9, 1.0) and is_kept(1e9, 60.0) and is_kept(1062.0, 1.0)
+    assert is_kept(1201.0, 139.0) and is_kept(1400.0, 199.0) and not is_kept(1401.0, 1.0)
 
 
 def test_streams_need_the_csrf_token_and_the_origin_and_end_with_the_session(start):

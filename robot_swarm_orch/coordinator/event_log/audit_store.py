@@ -99,15 +99,22 @@ class AuditStore:
                                  details={'since_ms': since_ms}), _GAP)
 
     def forget(self, before_ms: int) -> None:
-        """Remove what is older than a time, and the oldest records beyond the limits."""
-        self._db.execute('DELETE FROM audit WHERE time_ms < ?', (before_ms,))
+        """
+        Remove what is older than a time, and the oldest records beyond the limits.
+
+        The position in the log says which records are the oldest, because a date may be wrong.
+        """
+        self._db.execute(
+            'DELETE FROM audit WHERE time_ms < :before AND idx < (SELECT idx FROM audit WHERE '
+            'time_ms >= :before ORDER BY time_ms LIMIT 1)', {'before': before_ms})
         for category, count in self._db.execute(
                 'SELECT category, count(*) FROM audit GROUP BY category').fetchall():
             kept = ROUTINE_KEPT if category in (*ROUTINE, 'rejected') else COMMANDS_KEPT
             if count > kept:
                 self._db.execute(
-                    'DELETE FROM audit WHERE category = ? AND time_ms <= (SELECT time_ms FROM '
-                    'audit WHERE category = ? ORDER BY time_ms DESC LIMIT 1 OFFSET ?)',
+                    'DELETE FROM audit WHERE category = ? AND (idx, position) <= (SELECT idx, '
+                    'position FROM audit WHERE category = ? ORDER BY idx DESC, position DESC '
+                    'LIMIT 1 OFFSET ?)',
                     (category, category, kept))
 
     def _insert(self, record: AuditRecord, subject: Optional[str] = None) -> None:

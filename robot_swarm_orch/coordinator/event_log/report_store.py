@@ -31,6 +31,7 @@ from robot_swarm_orch.domain.audit import AuditQuery, AuditRecord, QUERY_MARK
 from robot_swarm_orch.domain.report_fields import (
     EXACT_MARK, GROUPS, HOUR_S, QUARTER_S, QUARTERS_KEPT_S, Report, ReportReason, Row, SUMS)
 from robot_swarm_orch.util.codec import pack, unpack
+from robot_swarm_orch.util.retention import kept_since
 
 NAME = 'hours.sqlite3'
 """Name of the file beside the event log."""
@@ -282,14 +283,20 @@ class ReportWriter(ReportStore):
         fold.orders.clear()
 
     def _forget(self, hour: int) -> None:
-        """Remove what is too old in an hour."""
-        before_hour = hour - KEPT_HOURS
-        before_quarter = _QUARTERS * (hour - min(KEPT_HOURS, QUARTERS_KEPT_S // HOUR_S))
+        """Remove what is too old in an hour, once in that hour."""
+        if not hour or hour == self._pruned_hour:  # simulation time may begin at 0
+            return
+        self._pruned_hour = hour
+        before_hour = kept_since(hour, KEPT_HOURS // _DAY, _DAY, self._last_hour)
+        quarters_since = kept_since(hour, QUARTERS_KEPT_S // HOUR_S // _DAY, _DAY, self._last_hour)
+        before_quarter = _QUARTERS * max(before_hour, quarters_since)
         self._db.executemany(
             'DELETE FROM sums WHERE dimension = ? AND hours = ? AND hour < ?', (
                 (group, hours, before_hour if hours else before_quarter)
                 for group in ('', *GROUPS) for hours in (_QUARTER, 1, _DAY)))
-        if hour and hour != self._pruned_hour:  # simulation time may begin at 0
-            self._pruned_hour = hour
-            self._audit.forget(before_hour * HOUR_MS)
-            self._overdue.forget(before_hour * HOUR_MS)
+        self._audit.forget(before_hour * HOUR_MS)
+        self._overdue.forget(before_hour * HOUR_MS)
+
+    def _last_hour(self, before: int) -> Optional[int]:
+        return self._db.execute("SELECT max(hour) FROM sums WHERE dimension = '' AND hours = 1 "
+                                'AND hour < ?', (before,)).fetchone()[0]

@@ -18,7 +18,8 @@ from robot_swarm_orch.coordinator.event_log.chronicle_file import (
 from robot_swarm_orch.coordinator.standstills.explainer import OFFLINE_S
 from robot_swarm_orch.coordinator.standstills.store import (
     hundredths, LAYOUT, row_of, SCHEMA, SPANS_MS, StandstillStore, stop_of)
-from robot_swarm_orch.domain.standstills.records import DAY_MS, Standstill, Sync
+from robot_swarm_orch.domain.standstills.records import DAY_MS, END_OF_TIME_MS, Standstill, Sync
+from robot_swarm_orch.util.retention import kept_since
 
 SYNC_MAX = 200
 PEER_SILENT_S = 15.0
@@ -117,25 +118,24 @@ class StandstillWriter(StandstillStore):
     def prune(self, now_ms: int) -> bool:
         """Remove some of the oldest stops if they are due; return whether the size forced it."""
         is_full = self.used_bytes() > self._retention.size_bytes
-        before_ms = now_ms if is_full else self._kept_since_ms(now_ms)
+        before_ms = END_OF_TIME_MS if is_full else kept_since(
+            now_ms, self._retention.days, DAY_MS, self._last_begin_ms)
+        # A stop that was stored after one that is kept is not old, whatever its date.
+        first_kept = self._rows('SELECT change FROM stop WHERE begin_ms >= ? ORDER BY begin_ms '
+                                'LIMIT 1', before_ms)
+        before_change = first_kept[0][0] if first_kept else self._change + 1
         with self._transaction():
             if self._db.execute(
                     'DELETE FROM stop WHERE change IN (SELECT change FROM stop WHERE begin_ms < ? '
-                    'ORDER BY begin_ms LIMIT ?)', (before_ms, _PRUNED_AT_ONCE)).rowcount:
+                    'AND +change < ? ORDER BY begin_ms LIMIT ?)',
+                    (before_ms, before_change, _PRUNED_AT_ONCE)).rowcount:
                 oldest_ms = self._rows('SELECT min(begin_ms) FROM stop')[0][0] or now_ms
                 self._db.executemany('DELETE FROM total WHERE span_ms = ? AND begin_ms <= ?',
                                      [(span, oldest_ms - span) for span in SPANS_MS])
         return is_full
 
-    def _kept_since_ms(self, now_ms: int) -> int:
-        """Count the days back. A longer gap counts as one, because the clock may have jumped."""
-        since_ms = now_ms
-        for _ in range(self._retention.days):
-            (last_ms,), = self._rows('SELECT max(begin_ms) FROM stop WHERE begin_ms < ?', since_ms)
-            if last_ms is None:
-                break
-            since_ms = min(since_ms - DAY_MS, last_ms)
-        return since_ms
+    def _last_begin_ms(self, before_ms: int) -> Optional[int]:
+        return self._rows('SELECT max(begin_ms) FROM stop WHERE begin_ms < ?', before_ms)[0][0]
 
     # Copying
 

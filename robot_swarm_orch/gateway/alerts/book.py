@@ -103,6 +103,7 @@ class AlertBook:
         """Continue with stored alerts."""
         self._sort(list(alerts))
         self.version = 0
+        self._updated_s = now_s
         self._elsewhere: Mapping[str, float] = {}
         self._first_s: Dict[str, float] = {}
         self._until_s = dict.fromkeys(self.active, now_s + _RESTART_S)
@@ -149,6 +150,7 @@ class AlertBook:
     def update(self, conditions: Iterable[Condition], checked: Collection[str],
                now_s: float) -> None:
         """Raise and end alerts. checked: the kinds that could be checked; others stay active."""
+        self._follow_clock(now_s)
         present = {one.key: one for one in conditions}
         self._first_s = {key: self._first_s.get(key, now_s) for key in present}
         for key, condition in present.items():
@@ -168,6 +170,14 @@ class AlertBook:
                 self.ended = [*self.ended, self.active.pop(key)][-ENDED_KEPT:]
                 self.version += 1
         self._until_s = {key: at_s for key, at_s in self._until_s.items() if key in self.active}
+
+    def _follow_clock(self, now_s: float) -> None:
+        """Move the timers back with a clock that was set back, so that they still run out."""
+        back_s, self._updated_s = self._updated_s - now_s, now_s
+        if back_s > 0.0:
+            self._first_s, self._until_s, self._elsewhere = (
+                {key: at_s - back_s for key, at_s in timers.items()}
+                for timers in (self._first_s, self._until_s, self._elsewhere))
 
     def alerts(self) -> List[Alert]:
         """Return all alerts, oldest ended first and the active ones last."""

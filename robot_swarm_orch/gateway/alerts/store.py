@@ -22,6 +22,7 @@ from robot_swarm_orch.gateway.alerts.book import Alert, AlertBook, Condition
 from robot_swarm_orch.gateway.alerts.conditions import stored_reason_code
 from robot_swarm_orch.gateway.supervision import LOG
 from robot_swarm_orch.util.atomic_files import write_whole
+from robot_swarm_orch.util.clock_skew import CLOCKS_DIFFER_S
 
 VERSION = 1
 OBSERVED_S, _RENEW_S = 15.0, 5.0
@@ -53,7 +54,8 @@ class AlertFiles:
             history, observations = self._read()
             stored = self._alerts if history == self._contents[0] else read_alerts(self.path)
             others = [row for row in _rows_in(observations)
-                      if row[0] > now_s and row[1] != self._gateway]
+                      if now_s < row[0] <= now_s + OBSERVED_S + CLOCKS_DIFFER_S
+                      and row[1] != self._gateway]
             elsewhere = {key: until_s for until_s, _, key in sorted(others)}
             book.merge(stored, elsewhere)
             if self._must_renew(book.observed, now_s):

@@ -62,7 +62,7 @@ class Authenticator:
                 from robot_swarm_orch.gateway.login import openid
                 self.openid = openid.OpenIdClient(config, self.provider)
         self.passwords = PasswordChecker(clock)
-        self.sessions = Sessions(Path(config.data_dir) / FOLDER_NAME)
+        self.sessions = Sessions(Path(config.data_dir) / FOLDER_NAME, clock)
         self.users_path = Path(config.users_file or Path(config.data_dir) / FILE_NAME)
         self._users_trouble = Trouble('local users')
         self._reading = asyncio.Lock()

@@ -15,7 +15,8 @@ import json
 import os
 from pathlib import Path
 import secrets
-from typing import Dict, Optional, Set
+import time
+from typing import Callable, Dict, Optional, Set
 
 from robot_swarm_orch.gateway.settings import ROLES
 from robot_swarm_orch.gateway.supervision import Trouble
@@ -45,9 +46,10 @@ def _key(cookie: str) -> str:
 class Sessions:
     """The sessions of a gateway. Only the constructor touches the disk in the calling thread."""
 
-    def __init__(self, folder: Path) -> None:
-        """Load the stored sessions."""
-        self._folder, self._lock = folder, asyncio.Lock()
+    def __init__(self, folder: Path, clock: Callable[[], float] = time.monotonic) -> None:
+        """Load the stored sessions; `clock` is steady."""
+        self._folder, self._lock, self._clock = folder, asyncio.Lock(), clock
+        self._expired_s: Dict[str, float] = {}  # since when each seems expired, by that clock
         self._unsaved: Set[str] = set()
         self._ended: Set[str] = set()  # their files are still to be deleted
         self.trouble = Trouble('sessions')
@@ -86,11 +88,20 @@ class Sessions:
             self._unsaved.discard(key)
             self._ended.add(key)
 
+    def _end_expired(self, now_s: float) -> None:
+        """End sessions that have seemed expired for a whole lifetime: a date may be wrong."""
+        steady_s = self._clock()
+        self._expired_s = {key: self._expired_s.get(key, steady_s)
+                           for key, one in self._sessions.items() if one.stop_until_s < now_s}
+        for key, since_s in self._expired_s.items():
+            session = self._sessions[key]
+            if steady_s - since_s >= 2.0 * (session.stop_until_s - session.until_s):
+                self._end(key)
+
     async def synchronize(self, now_s: float) -> None:
         """Store the changes, and load those of other gateways. After a failure, memory counts."""
         async with self._lock:
-            for key in [key for key, one in self._sessions.items() if one.stop_until_s < now_s]:
-                self._end(key)
+            self._end_expired(now_s)
             saving, deleting = set(self._unsaved), set(self._ended)
             try:
                 stored = await asyncio.to_thread(

@@ -19,6 +19,7 @@ from typing import Iterator, List, NamedTuple, Optional, Tuple
 from robot_swarm_orch.operations.telemetry.black_box import Left, left_behind, object_in, SUFFIX
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.util.retention import delete_surplus
 
 FOLDER = 'crashes'
 REPORTS_MAX = 20
@@ -102,8 +103,7 @@ def write(folder: Path, report: Document) -> Path:
     stamp = re.sub(r'\W', '', report['time'])
     path = folder / f'{stamp}-{report["node"]}.json'
     _write_json(path, report)
-    for old in sorted(folder.glob('*.json'))[:-REPORTS_MAX]:
-        old.unlink(missing_ok=True)
+    delete_surplus(sorted(folder.glob('*.json')), REPORTS_MAX, path)
     return path
 
 

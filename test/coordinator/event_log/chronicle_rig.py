@@ -48,10 +48,10 @@ class Fold:
     def opened(self):
         return ChronicleWriter(self.folder / NAME, self.bounds)
 
-    def apply(self, *events, step_ms=100):
+    def apply(self, *events, step_ms=100, clock_error_ms=0):
         index = self.state.index + 1
         time_ms = self.state.time_ms + step_ms
-        batch = ev.Batch(time_ms, tuple(events), START_MS + time_ms)
+        batch = ev.Batch(time_ms, tuple(events), START_MS + time_ms + clock_error_ms)
         self.take(Entry(1, index, pack(batch)), batch)
         return index
 

@@ -113,10 +113,23 @@ def test_many_orders_never_push_commands_out_of_the_trail(fold, monkeypatch):
 def test_a_flood_in_one_category_pushes_nothing_out_of_another(fold, monkeypatch):
     monkeypatch.setattr(audit_store, 'ROUTINE_KEPT', 1)
     monkeypatch.setattr(audit_store, 'COMMANDS_KEPT', 2)
-    monkeypatch.setattr(report_store, 'KEPT_HOURS', 10 ** 7)  # as if time had just begun
     for minutes in range(5):
         at(fold, minutes, ev.Noted('POST /orders', 'refused: needs the role operator', 'wms'),
            ev.PauseSet(is_paused=not minutes % 2))
     with followed(fold) as store:
         assert sorted(one.category for one in store.audit(ALL)) == [
-            'closures', 'closures', 'rejected', 'robots', 'robots']
+            'closures', 'closures', 'faults', 'rejected', 'robots', 'robots']
+
+
+@pytest.mark.parametrize('error_days', [500, 40, -500])
+def test_a_wrong_date_deletes_neither_earlier_records_nor_its_own(fold, error_days):
+    at(fold, 10, due('late', 12)).go('o1')
+    at(fold, 20, ev.OrderCancelled('late'))
+    with followed(fold) as store:
+        before = store.audit(ALL)
+    fold.apply(ev.PauseSet(is_paused=True), clock_error_ms=error_days * 24 * HOUR_S * 1000)
+    followed(fold).close()
+    with followed(at(fold, 70, ev.PauseSet(is_paused=False))) as store:
+        assert [one.kind for one in store.audit(ALL) if one not in before] == ['PauseSet'] * 2
+        assert len(store.audit(ALL)) == len(before) + 2
+        assert column(store, 'done', (0, 1, 4)) == column(store, 'overdue', (0, 1, 4)) == [1, 0]

@@ -113,6 +113,10 @@ def test_stops_are_kept_for_35_days():
     with store() as one:
         one.add(stops)
         assert not one.prune(BEGIN_MS + 40 * DAY_MS) and everything(one) == stops[5:]
+        misdated = replace(stops[0], stop_id=1, begin_ms=9000)
+        one.add([misdated])
+        one.prune(BEGIN_MS + 40 * DAY_MS)
+        assert everything(one)[0] == misdated, 'it is the newest, whatever its date'
 
 
 def test_a_clock_that_is_weeks_ahead_leaves_the_last_30_days_alone():
@@ -131,8 +135,8 @@ def test_the_default_size_holds_100_robots_and_a_full_record_drops_its_oldest_st
     with store(size_bytes=1 << 20) as one:
         one.add(stops)
         assert one.used_bytes() * 24 * default.days < default.size_bytes
-        while one.prune(BEGIN_MS + DAY_MS):
-            pass
+        for _ in range(10):
+            one.prune(0)  # also with a clock that was never set
         assert one.used_bytes() <= 1 << 20 and everything(one)[-1000:] == stops[-1000:]
 
 

@@ -99,6 +99,8 @@ def test_the_oldest_reports_give_way(tmp_path):
         crashes.write(tmp_path, {**report_with('x'), 'time': f'2026-12-24T10:00:{number:02}Z'})
     assert len(crashes.found_in(tmp_path)) == crashes.REPORTS_MAX
     assert crashes.found_in(tmp_path)[0].time.endswith(':05Z')
+    assert crashes.write(tmp_path, {**report_with('x'), 'time': '1970-01-01T00:00:09Z'}).exists()
+    assert len(crashes.found_in(tmp_path)) == crashes.REPORTS_MAX
 
 
 class Sentry:
