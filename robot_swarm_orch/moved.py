@@ -226,8 +226,11 @@ _MODULES = {
     ('routing.schedule', 'routing.schedule'): 'search=kernel',
     ('sim', 'sim'): 'bought=third_party_vehicles tryout=site_trial',
     ('sim', 'sim.checkers'):
-        'battery_checks checks linearizability load_checks log_checks panel strict_panel '
-        'word_checks zone_checks',
+        'battery_checks checks linearizability load_checks log_checks word_checks zone_checks',
+    ('sim', 'sim.engine.checkers'): 'panel=basic',
+    ('sim', 'sim.scenarios.checkers'): 'strict_panel=catalog',
+    ('sim.checkers', 'sim.engine.checkers'): 'panel=basic',
+    ('sim.checkers', 'sim.scenarios.checkers'): 'mixed_fleet_panel=catalog strict_panel=catalog',
     ('sim', 'sim.hardware'):
         'bodies cameras lane_samples mujoco_bodies mujoco_model obstacles payload physics '
         'scanner',
@@ -239,8 +242,14 @@ _MODULES = {
         'floor_judge=detector_evaluation panels=fire_panels stage=scene_shapes '
         'streets=scene_placement',
     ('sim.judges', 'sim.checkers'):
-        'battery_checks checks door_checks linearizability load_checks log_checks panel '
-        'strict_panel turn_checks=sequence_checks word_checks zone_checks',
+        'battery_checks checks door_checks linearizability load_checks log_checks '
+        'turn_checks=sequence_checks word_checks zone_checks',
+    ('sim.judges', 'sim.engine.checkers'): 'panel=basic',
+    ('sim.judges', 'sim.scenarios.checkers'): 'strict_panel=catalog',
+    ('sim.scenarios', 'sim.checkers'): 'invariants=delivery_checks',
+    ('sim.scenarios', 'sim.scenarios.checkers'):
+        'breakdown_checkers=breakdowns day_checkers=ordinary_day feature_checkers=feature_use '
+        'liveness_checkers=progress restore_checkers=repeated_execution',
     ('sim.scenarios', 'util'): 'section=sections',
     ('sim.verification', 'sim.actors'): 'customers faulty_plugins stop_operators workers',
     ('sim.verification', 'sim.injection'):

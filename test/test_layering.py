@@ -153,10 +153,11 @@ SIBLINGS = {
     'sim.day': {'hardware'},
     'sim.engine': {'checkers', 'day', 'hardware'},
     'sim.hardware': {'gazebo'},
-    'sim.injection': {'engine', 'hardware'},
+    'sim.injection': {'checkers', 'engine', 'hardware'},
     'sim.scenarios': {'actors', 'checkers', 'engine', 'hardware', 'injection', 'sites'},
     'sim.sites': {'checkers', 'day', 'hardware'},
-    'sim.verification': {'actors', 'checkers', 'hardware', 'injection', 'scenarios', 'sites'},
+    'sim.verification': {'actors', 'checkers', 'engine', 'hardware', 'injection', 'scenarios',
+                         'sites'},
 }
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',
                       'subprocess', 'signal'}

@@ -16,13 +16,16 @@ from dataclasses import dataclass, replace
 from math import ceil, inf, nan
 import sys
 from time import perf_counter
+from typing import Sequence
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.sim.checkers.battery_checks import BatteryJudge
-from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
+from robot_swarm_orch.sim.engine.base import FleetBase
+from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.scenarios.measuring import leader_dies, measured_run
-from robot_swarm_orch.sim.world import REST_SHARE, WorldOptions
+from robot_swarm_orch.sim.world import Happening, REST_SHARE, WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.nan_equality import nan_equal
 
@@ -96,15 +99,15 @@ def run(what: Endurance, lasts: bool = False) -> Result:
     end_s = what.duration_s
     trial = measured_run(
         site, what.robots, what.seed, _options(what, lasts),
-        events=[leader_dies(what.kill_leader_at_s)],
-        checkers=lambda fleet: _WithBatteries(fleet, what.coordinator.charge_below, bound_s))
+        events=[leader_dies(what.kill_leader_at_s)])
     cluster = trial.fleet
+    cluster.judges.add(_Batteries(cluster, what.coordinator.charge_below, bound_s))
     if what.start == what.start:
         cluster.world.battery[:] = what.start
     trial.advance(end_s)
     judges, client = cluster.judges, cluster.client
-    judges.order.close({name: client.orders[name].drop for name in client.done_s})
-    battery = judges.battery
+    judges[OrderJudge].close({name: client.orders[name].drop for name in client.done_s})
+    battery = judges[BatteryJudge]
     return Result(client.done_between(SETTLE_S, end_s), battery.least, battery.longest_s, bound_s,
                   tuple(battery.charges.tolist()), perf_counter() - started,
                   tuple(judges.violations()))
@@ -118,21 +121,22 @@ def _options(what, lasts):
         world=WorldOptions(drive_hours=drive_h, charge_hours=what.charge_h))
 
 
-class _WithBatteries(Judges):
-    """The judges that any fleet has, and one of batteries."""
+class _Batteries(FleetChecker):
+    """No battery runs empty, and no robot waits too long for a charger."""
 
-    def __init__(self, cluster, low, patience_s):
-        super().__init__(cluster)
-        site, config = cluster.site, cluster.options.robot
-        self.battery = BatteryJudge(
-            cluster.world.robots, site.xy[[site.places[name].node for name in site.chargers]],
-            2.0 * config.position_error_m, low, patience_s)
+    name = 'batteries'
 
-    def moved(self, happenings) -> None:
-        """Look at the world, which has just moved."""
-        super().moved(happenings)
-        world = self.cluster.world
-        self.battery.feed(self.cluster.now_s, world.battery, world.x, world.y)
+    def __init__(self, fleet: FleetBase, low: float, patience_s: float):
+        super().__init__()
+        self._fleet, site = fleet, fleet.site
+        self._batteries = self.use(BatteryJudge(
+            fleet.world.robots, site.xy[[site.places[name].node for name in site.chargers]],
+            2.0 * fleet.options.robot.position_error_m, low, patience_s))
+
+    def moved(self, happenings: Sequence[Happening]) -> None:
+        """Look at the charges and positions."""
+        world = self._fleet.world
+        self._batteries.feed(self._fleet.now_s, world.battery, world.x, world.y)
 
 
 def main(arguments=None) -> int:

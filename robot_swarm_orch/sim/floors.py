@@ -19,6 +19,7 @@ from time import perf_counter
 from typing import Callable, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -201,7 +202,7 @@ def run(trial: FloorsTrial = FloorsTrial(), measures: Optional[Document] = None,
                           + ', '.join(sorted(client.open())[:5]))
     if work.waited_s > trial.patience_s:
         violations.append(f'a robot was stopped for {work.waited_s:.0f} s')
-    cluster.judges.order.close({name: client.orders[name].drop for name in client.done_s})
+    cluster.judges[OrderJudge].close({name: client.orders[name].drop for name in client.done_s})
     orders = [client.orders[name] for name in client.done_s]
     return Result(
         done, sum(order.pick.split('_')[0] != order.drop.split('_')[0] for order in orders),

@@ -12,6 +12,7 @@ from typing import Dict, Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.network.client.waiting import is_waiting
+from robot_swarm_orch.sim.checkers.wall_checks import WallContactChecker
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
@@ -96,7 +97,8 @@ def _tell(cluster: SimFleet, waits: Dict[int, float], settle_s: float) -> Tried:
         name, most_s / total_s if total_s else 0.0,
         total_s / (counted_s * len(cluster.robots)) if counted_s > 0.0 else 0.0,
         len(cluster.stuck(_STUCK_S)), None,
-        contacts=len(cluster.judges.walls.violations) if _has_walls(cluster.site) else None)
+        contacts=(len(cluster.judges[WallContactChecker].violations)
+                  if _has_walls(cluster.site) else None))
 
 
 def bottleneck_of(site: Site, waits: Dict[int, float]) -> Tuple[str, List[int]]:

@@ -15,6 +15,7 @@ from time import perf_counter
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.sim.checkers.checks import HoldJudge, OrderJudge, OverlapJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
@@ -66,8 +67,8 @@ def main(arguments=None) -> int:
           'second: '
           + ', '.join(f'{name} {spent / chosen.duration:.3f}'
                       for name, spent in cluster.cpu_s.items()))
-    cluster.judges.order.close({name: cluster.client.orders[name].drop
-                                for name in cluster.client.done_s})
+    cluster.judges[OrderJudge].close(
+        {name: cluster.client.orders[name].drop for name in cluster.client.done_s})
     violations = cluster.judges.violations()
     print(f'violations: {len(violations)}', *violations[:20], sep='\n  ')
     print(f'robots stopped en route for more than a minute: {len(stuck)}', *sorted(stuck))
@@ -100,8 +101,8 @@ def _progress(cluster) -> str:
     client = cluster.client
     return (f'{cluster.now_s:7.1f} s: {len(client.done_s)} orders done, {client.waiting()} '
             f'waiting, {moving} robots moving, leader {cluster.leader()}, '
-            f'{len(cluster.judges.overlap.violations)} overlaps, '
-            f'{len(cluster.judges.hold.violations)} double reservations, stuck '
+            f'{len(cluster.judges[OverlapJudge].violations)} overlaps, '
+            f'{len(cluster.judges[HoldJudge].violations)} double reservations, stuck '
             f'{cluster.stuck()[:8]}')
 
 

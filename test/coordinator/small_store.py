@@ -36,16 +36,16 @@ class Store:
             'pallets': {'stock': {'A': 'P', 'D': 'Q'}}, **keys}), seed)
         self.fleet, self.answers, self.drops = self.run.fleet, [], []
         judges = self.fleet.judges
-        spoke, moved = judges.spoke, judges.moved
+        published, moved = judges.published, judges.moved
 
         def note_answers(name, outputs):
             self.answers += [answer[1:] for answer in outputs.answers]
-            spoke(name, outputs)
+            published(name, outputs)
 
         def note_drops(happenings):
             self.drops += [one.place for one in happenings if one.kind == 'drop']
             moved(happenings)
-        judges.spoke, judges.moved = note_answers, note_drops
+        judges.published, judges.moved = note_answers, note_drops
 
     def order(self, order_id='o'):
         leader = self.fleet.leader()

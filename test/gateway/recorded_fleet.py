@@ -13,7 +13,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.audit import AuditPage, AuditQuery
 from robot_swarm_orch.network.client.port import GetReport
 from robot_swarm_orch.raft import NORMAL
-from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.engine.checkers.checker_set import CheckerSet
 from robot_swarm_orch.util.codec import unpack
 from virtual_fleet import VirtualFleet
 
@@ -27,13 +27,13 @@ class Recorded:
         """Start the fleet, and listen to its commits from the first one on."""
         self._folder = tempfile.TemporaryDirectory()
         self._state, self._notes = FleetState(), Notebook()
-        construct = Judges.__init__
+        construct = CheckerSet.__init__
 
         def construct_and_listen(judges, cluster):
             construct(judges, cluster)
             witness = judges.committed
             judges.committed = lambda who, entry: (self._apply(entry), witness(who, entry))[1]
-        with patch.object(Judges, '__init__', construct_and_listen):
+        with patch.object(CheckerSet, '__init__', construct_and_listen):
             super().__init__(*given, **more)
 
     def _apply(self, entry):

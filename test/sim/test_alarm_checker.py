@@ -1,13 +1,12 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The checkers of `swarm verify --combinations` for alarms and visits find planted bugs."""
+"""The checkers of alarms and visits find planted bugs."""
 
 import pytest
 from robot_swarm_orch.coordinator.assignment import evacuation
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.sim.checkers.workflow_checks import PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios import load_scenario
-from robot_swarm_orch.sim.scenarios.feature_checkers import CombinationCheckers
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.types import OrderState, OrderStatus
 from test_group_visits import SITE
@@ -19,8 +18,8 @@ GO = {'kind': 'go', 'drop': 'p6', 'robot': 'r1'}
 def findings(alarm, orders=(GO,), site=HALL, **keys):
     return Run(load_scenario({
         'site': site, 'duration_s': 25, 'step_s': 0.1, 'robots': {'r1': {'at': 'p0'}},
-        'orders': list(orders), 'events': [{'at_s': 4, 'alarm': alarm}], **keys}),
-        checkers=CombinationCheckers).finish(full=True).violations
+        'orders': list(orders), 'events': [{'at_s': 4, 'alarm': alarm}], **keys})
+    ).finish(full=True).violations
 
 
 def ignores_alarms(monkeypatch):

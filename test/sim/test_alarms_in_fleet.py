@@ -5,6 +5,7 @@
 import pytest
 from robot_swarm_orch.config import RobotConfig, safe_stop_bound_s
 from robot_swarm_orch.coordinator.assignment.evacuation import clear_within_s
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -79,8 +80,8 @@ class Fleet(SimFleet):
 
     def judged(self):
         """Return what the judges found, with the ends of orders included."""
-        self.judges.order.close({name: self.client.orders[name].drop
-                                 for name in self.client.done_s})
+        self.judges[OrderJudge].close(
+            {name: self.client.orders[name].drop for name in self.client.done_s})
         return self.judges.violations()
 
 

@@ -14,7 +14,7 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.checkers.checks import OverlapJudge
+from robot_swarm_orch.sim.checkers.checks import InsideJudge, OverlapJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.hardware.cameras import Camera, Look, NoPicture, View
@@ -442,7 +442,7 @@ def test_a_robot_pushed_off_its_nodes_stops_for_its_pose(warehouse):
         reasons.add(robot.agent.safety.reason)
     assert Reason.POSE in reasons
     assert robot.agent.safety.stopped and abs(fleet.world.v[robot.index]) < 0.02
-    assert any('r001' in text for text in fleet.judges.inside.violations)
+    assert any('r001' in text for text in fleet.judges[InsideJudge].violations)
 
 
 @pytest.mark.tier('rotation')

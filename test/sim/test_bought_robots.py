@@ -7,6 +7,7 @@ import random
 
 import pytest
 from robot_swarm_orch.integrations.vda5050.virtual import Faults
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions, VehicleSetup
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -62,7 +63,7 @@ def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):
     before = set(fleet.client.done_s)
     fleet.run(WHOLE_S)
     done = fleet.client.done_s
-    fleet.judges.order.close({name: fleet.client.orders[name].drop for name in done})
+    fleet.judges[OrderJudge].close({name: fleet.client.orders[name].drop for name in done})
     assert fleet.judges.violations() == []
     assert len(done) > len(before) and not fleet.stuck(40.0)
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig, safe_stop_bound_s
+from robot_swarm_orch.sim.checkers.checks import LeaderJudge, OrderJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.sim.ghost import Ghosts
@@ -20,8 +21,8 @@ SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 
 def judged(cluster):
     """Return what the judges found, with the orders' ends included."""
-    cluster.judges.order.close({name: cluster.client.orders[name].drop
-                                for name in cluster.client.done_s})
+    cluster.judges[OrderJudge].close(
+        {name: cluster.client.orders[name].drop for name in cluster.client.done_s})
     return cluster.judges.violations()
 
 
@@ -51,9 +52,9 @@ def test_ten_robots_work_without_touching_through_a_killed_leader():
     assert judged(cluster) == []
     assert len(cluster.client.done_s) >= 5
     assert not cluster.stuck(30.0)
-    assert cluster.judges.leader.most_in_a_term == 1
+    assert cluster.judges[LeaderJudge].most_in_a_term == 1
     done = [s for s in cluster.client.status.values() if s.state == OrderState.DONE]
-    assert {s.order_id for s in done} == set(cluster.judges.order.dropped)
+    assert {s.order_id for s in done} == set(cluster.judges[OrderJudge].dropped)
 
 
 def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_it_was():

@@ -13,7 +13,8 @@ from robot_swarm_orch.sim.checkers.reopening_checks import ReopeningChecker
 from robot_swarm_orch.sim.checkers.reservation_checks import ReservationChecker
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
-from robot_swarm_orch.sim.scenarios.day_checkers import DayCheckers
+from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
+from robot_swarm_orch.sim.scenarios.checkers.ordinary_day import OrdinaryDay
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site
@@ -124,7 +125,7 @@ def test_a_fleet_whose_reports_never_age_reacts_late(monkeypatch, reports_age):
         monkeypatch.setattr(LaneReport, 'is_fresh', lambda *_: True)
     fleet = ScenarioFleet(load_scenario({
         'site': {**HAIRPIN, 'passing': False}, 'robots': 1, 'step_s': 0.1,
-        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, DayCheckers)
+        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, (*CHECKERS, OrdinaryDay))
     fleet.world.obstacles = (Obstacle(4.0, 2.5, 0.3, 'box', until_s=5.0),)
     fleet.run(4.0, lambda: False)
     d, e = map(fleet.site.node_named, 'de')
@@ -133,7 +134,7 @@ def test_a_fleet_whose_reports_never_age_reacts_late(monkeypatch, reports_age):
     while fleet.now_s < 55.0:
         fleet.serve_client()
         fleet.step()
-    checker = fleet.judges.reopening
+    checker = fleet.judges[OrdinaryDay].reopening
     assert checker.delays_s and bool(checker.late_reactions) != reports_age
 
 

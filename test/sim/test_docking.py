@@ -10,7 +10,7 @@ from reason_checks import has_reason
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.domain.operator_commands import Takeover
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.engine.checkers.basic import BASIC_CHECKERS
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
@@ -263,7 +263,7 @@ def test_swarm_why_says_how_to_free_a_robot_that_cannot_undock():
     scenario = load_scenario({
         'site': DRAWING, 'robots': {'r1': {'at': 'shelf'}}, 'duration_s': 60,
         'orders': [{'order_id': 'o', 'kind': 'move', 'pick': 'shelf', 'drop': 'desk'}]})
-    fleet = ScenarioFleet(scenario, 1, Judges)
+    fleet = ScenarioFleet(scenario, 1, BASIC_CHECKERS)
     fleet.world.docking_faults['shelf'] = 'undock'
     fleet.submit(scenario.script.orders[0].order)
     fleet.run(25.0, until=fleet.serve_client)

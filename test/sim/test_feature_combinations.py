@@ -10,7 +10,7 @@ import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.sim.checkers.workflow_checks import PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
-from robot_swarm_orch.sim.scenarios.feature_checkers import PAIRS
+from robot_swarm_orch.sim.scenarios.checkers.feature_use import PAIRS
 from robot_swarm_orch.sim.sites.combinations import (
     FEATURES, features_of, generate_combination, ROWS)
 from robot_swarm_orch.sim.verification import combination_trial, generated_verify

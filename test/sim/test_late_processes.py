@@ -19,6 +19,7 @@ from time import process_time
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.edge.program import RobotProgram
+from robot_swarm_orch.sim.checkers.checks import InsideJudge
 from robot_swarm_orch.sim.checkers.overshoot_checks import OvershootChecker
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
@@ -48,7 +49,9 @@ def without_the_fix(monkeypatch):
 def watch(cluster):
     """Check every moving robot's true position, also while its process is suspended."""
     judges, world, site = cluster.judges, cluster.world, cluster.site
-    judges.overshoot = OvershootChecker(site, cluster.options.robot.position_error_m)
+    overshoot = OvershootChecker(site, cluster.options.robot.position_error_m)
+    judges.add_rule('overshoot', overshoot)
+    inside = judges[InsideJudge]
     moved, applies = judges.moved, not (site.free_zones or site.docks)
 
     def check(happenings):
@@ -61,10 +64,10 @@ def watch(cluster):
                 continue
             held = (*robot.agent.book.held, *robot.agent.book.heir_of)
             x_m, y_m = world.x.item(index), world.y.item(index)
-            judges.inside.feed(cluster.now_s, robot.name, x_m, y_m, held)
+            inside.feed(cluster.now_s, robot.name, x_m, y_m, held)
             if applies and robot.agent.uses_cmd_vel:
-                judges.overshoot.feed(cluster.now_s, robot.name, x_m, y_m,
-                                      world.yaw.item(index) + pi * (world.v[index] < 0.0), held)
+                overshoot.feed(cluster.now_s, robot.name, x_m, y_m,
+                               world.yaw.item(index) + pi * (world.v[index] < 0.0), held)
     judges.moved = check
 
 
@@ -233,7 +236,7 @@ def test_a_busy_fleet_stays_inside_under_random_delays_but_not_without_the_fix(m
     assert not cluster.judges.violations() and cluster.world.truth.driven_m > 300.0
     without_the_fix(monkeypatch)
     cluster, _ = episode(10, 45.0)
-    assert cluster.judges.overshoot.violations
+    assert cluster.judges[OvershootChecker].violations
 
 
 @pytest.mark.tier('rotation')
@@ -245,7 +248,7 @@ def test_no_robot_leaves_its_reservation_in_a_long_run():
         assert not cluster.judges.violations(), f'LATE_SEED={seed}'
         done_s += cluster.now_s * len(cluster.robots)
         delays += sum((one.counts for one in drawn), Counter())
-        farthest_m = max(farthest_m, cluster.judges.overshoot.farthest_m)
+        farthest_m = max(farthest_m, cluster.judges[OvershootChecker].farthest_m)
         driven_m += cluster.world.truth.driven_m
         print(f'seed {seed}: {done_s:.0f} robot-seconds, {driven_m / 1000:.0f} km, '
               f'{delays.total()} delays, at most {farthest_m:.3f} m past a node, '

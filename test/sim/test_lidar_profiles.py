@@ -7,11 +7,12 @@ from math import inf
 import numpy as np
 import pytest
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
 from robot_swarm_orch.sim.hardware.lidar_profiles import PROFILES
 from robot_swarm_orch.sim.hardware.lidars import parse_lidars, parse_outages
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
-from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
+from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.combinations import features_of, generate_combination
 from robot_swarm_orch.site.vehicles.footprints import rectangle
@@ -27,16 +28,15 @@ FAULTS = ('cover_lidar', 'freeze_lidar', 'unplug_lidar')
 CRUISES_S = 4.0
 
 
-class Recorder(ScenarioCheckers):
-    """Also keeps the commanded speed of each tick."""
+class Recorder(FleetChecker):
+    """Keeps the commanded speed of each tick."""
 
     def __init__(self, fleet):
-        super().__init__(fleet)
-        self._speeds = {}
+        super().__init__()
+        self._fleet, self._speeds = fleet, {}
 
     def ticked(self, robot, inputs, outputs):
-        super().ticked(robot, inputs, outputs)
-        self._speeds[self.cluster.now_s] = outputs.motion.speed_mps
+        self._speeds[self._fleet.now_s] = outputs.motion.speed_mps
 
     def speeds(self, from_s=0.0, until_s=inf):
         return [speed for at_s, speed in self._speeds.items() if from_s <= at_s < until_s]
@@ -45,12 +45,12 @@ class Recorder(ScenarioCheckers):
 def prepare(lidars, **keys):
     return Run(load_scenario({
         'site': AISLE, 'robots': 1, 'lidars': lidars, 'step_s': 0.1, 'duration_s': 30,
-        'orders': [{'kind': 'go', 'drop': 'desk'}], **keys}), checkers=Recorder)
+        'orders': [{'kind': 'go', 'drop': 'desk'}], **keys}), checkers=(*CHECKERS, Recorder))
 
 
 def drive(lidars, **keys):
     run = prepare(lidars, **keys)
-    return run.finish(), run.fleet.judges.speeds
+    return run.finish(), run.fleet.judges[Recorder].speeds
 
 
 def fault(action, target='r001'):

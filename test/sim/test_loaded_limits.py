@@ -10,8 +10,8 @@ from robot_swarm_orch.edge import agent
 from robot_swarm_orch.edge.tick import load_limits
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.integrations.vda5050.load_actions import LoadActions
-from robot_swarm_orch.sim.checkers.overshoot_checks import OvershootChecker
 from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.checkers.overshoot import Overshoot
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Reason
@@ -35,7 +35,7 @@ def start(driver=None, **more):
         'robot': {'speed_mps': 2, 'acceleration_mps2': 2, 'brake_mps2': 2},
         'world': {'pick_s': 1, 'drop_s': 1},
         'robots': {'r1': {'at': 'A', **({driver: True} if driver else {})}}, **more}))
-    run.fleet.judges.overshoot = OvershootChecker(run.fleet.site, 0.1)
+    run.fleet.judges.add(Overshoot(run.fleet, margin_m=0.1))
     return run
 
 

@@ -5,6 +5,7 @@
 from dataclasses import replace
 
 import pytest
+from robot_swarm_orch.sim.engine.checkers.statistics import RunDigest
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 
@@ -67,4 +68,4 @@ def test_robots_do_the_same_phase_by_phase_as_one_after_another():
     for robot in in_turn.fleet.robots.values():
         robot.delays = lambda point: 0.0
     assert together.finish().driven_m == in_turn.finish().driven_m > 5.0
-    assert together.fleet.judges.digest == in_turn.fleet.judges.digest
+    assert together.fleet.judges[RunDigest].digest == in_turn.fleet.judges[RunDigest].digest

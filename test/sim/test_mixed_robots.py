@@ -4,6 +4,7 @@
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.sim.shelves import with_shelves
@@ -28,6 +29,6 @@ def test_small_robots_alone_work_where_streets_lie_close_and_none_touch():
                 fleet.client.status[name].robot)
     totes = {f'r00{number}' for number in range(1, 6)}
     assert robots[True] and robots[True] <= totes and robots[False] - totes
-    fleet.judges.order.close({name: fleet.client.orders[name].drop
-                              for name in fleet.client.done_s})
+    fleet.judges[OrderJudge].close(
+        {name: fleet.client.orders[name].drop for name in fleet.client.done_s})
     assert fleet.judges.violations() == [] and not fleet.stuck(60.0)

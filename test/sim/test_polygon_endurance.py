@@ -53,7 +53,7 @@ def test_forklifts_work_under_faults_without_contact_and_within_their_headings()
     for seed in count(int(os.environ.get('POLYGON_SEED', 1))):
         run = Run(load_scenario(_episode(seed)))
         result = run.finish()
-        assert run.fleet.judges.polygons is not None and run.fleet.site.driving  # both check
+        assert run.fleet.site.has_polygons and run.fleet.site.driving  # both are checked
         assert result.passed, f'POLYGON_SEED={seed}\n{result.summary()}'
         done_s += result.time_s * len(result.robots)
         print(f'seed {seed}: {done_s:.0f} robot-seconds, {process_time():.0f} s of CPU')

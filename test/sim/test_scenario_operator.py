@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.checkers.delivery_checks import DeliveryChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
-from robot_swarm_orch.sim.scenarios.invariants import DeliveryChecker
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.types import Order, OrderKind
 import yaml

@@ -12,8 +12,8 @@ import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.errors import ConfigError, InvariantError
+from robot_swarm_orch.sim.checkers.delivery_checks import DeliveryChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
-from robot_swarm_orch.sim.scenarios.invariants import DeliveryChecker
 from robot_swarm_orch.sim.scenarios.parse_orders import LEG_KEYS, ORDER_KEYS
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.world import Happening

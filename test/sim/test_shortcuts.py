@@ -9,11 +9,12 @@ import pytest
 from robot_swarm_orch.edge.reservation.reserved_nodes import ReservedNodes
 from robot_swarm_orch.edge.track.corners import Corner
 from robot_swarm_orch.sim import world
-from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
+from robot_swarm_orch.sim.engine.checkers.statistics import RunDigest
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.hardware import bodies, scanner
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.compiled import IS_COMPILED
 from robot_swarm_orch.util.proximity import any_overlap
@@ -25,14 +26,14 @@ BOX = ((1.0, 0.4), (-0.6, 0.4), (-0.6, -0.4), (1.0, -0.4))
 def trace():
     """Return all that a small fleet with lidars does while it loses messages and a robot."""
     fleet = SimFleet(SITE, 3, 1, FleetOptions(network=NetworkOptions(loss_ratio=0.1)),
-                     judges=StrictJudges)
+                     judges=[one for one in CHECKERS if '.engine.' in one.__module__])
     fleet.run(8.0)
     fleet.kill_robot('r001')
     fleet.run(1.0)
     fleet.restart_robot('r001')
     fleet.run(6.0)
     assert fleet.world.truth.driven_m > 5.0 and not fleet.judges.violations()
-    return fleet.judges.digest, fleet.world.battery.tolist(), fleet.world.truth.driven_m
+    return fleet.judges[RunDigest].digest, fleet.world.battery.tolist(), fleet.world.truth.driven_m
 
 
 @pytest.mark.tier('commit')

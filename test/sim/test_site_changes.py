@@ -7,6 +7,7 @@ import random
 
 import pytest
 from robot_swarm_orch.coordinator.state.site_versions import in_the_way
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.injection.site_edits import SiteEdits
@@ -22,8 +23,8 @@ AISLE = 'storage_03_'
 
 def judged(cluster):
     """Return what the judges found, with the orders' ends included."""
-    cluster.judges.order.close({name: cluster.client.orders[name].drop
-                                for name in cluster.client.done_s})
+    cluster.judges[OrderJudge].close(
+        {name: cluster.client.orders[name].drop for name in cluster.client.done_s})
     return cluster.judges.violations()
 
 
@@ -38,14 +39,14 @@ def propose(cluster, text):
     leader = cluster.replicas[cluster.leader()]
     leader.operate(cluster.hosts[cluster.leader()].clock.at(cluster.now_s),
                    SiteChange(text, 'a test', 'tester'), 'change')
-    spoke = cluster.judges.spoke
+    published = cluster.judges.published
 
     def overhear(name, outputs):
         told.extend(answer for answer in outputs.answers if answer[0] == 'change')
-        spoke(name, outputs)
-    cluster.judges.spoke = overhear
+        published(name, outputs)
+    cluster.judges.published = overhear
     cluster.run(5.0, until=lambda: told)
-    cluster.judges.spoke = spoke
+    cluster.judges.published = published
     return told[0][1:]
 
 

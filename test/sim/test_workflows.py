@@ -10,6 +10,7 @@ from robot_swarm_orch.domain.buttons import PressQueue
 from robot_swarm_orch.domain.operator_commands import Alarm, AlarmEnd
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
 from robot_swarm_orch.sim.checkers.workflow_checks import ConfirmationChecker, PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -85,7 +86,7 @@ def test_after_a_time_out_an_order_fails_or_continues(at, then, state, drops):
                    'drop': 'station_01', 'confirm': {'at': at, 'timeout_s': 3, 'on_timeout': then}
                    }], 1, expect=[{'state': state}])
     assert run.finish().passed
-    assert run.fleet.judges.order.dropped.get('o', (None,))[0] == drops
+    assert run.fleet.judges[OrderJudge].dropped.get('o', (None,))[0] == drops
 
 
 @pytest.mark.tier('commit')
@@ -143,7 +144,7 @@ def test_another_place_is_chosen_when_the_first_becomes_occupied():
     assert type(state).restore(state.snapshot()).slots.why_reserved(first)
     state.slots.put(first, 'stray')
     assert run.finish().passed
-    assert run.fleet.judges.order.dropped['o'][0] != first
+    assert run.fleet.judges[OrderJudge].dropped['o'][0] != first
 
 
 @pytest.mark.parametrize('part, words', [

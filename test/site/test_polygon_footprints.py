@@ -27,8 +27,8 @@ from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.polygon_checks import gap_m, PolygonContactChecker
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
-from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site, loading
@@ -304,7 +304,7 @@ def test_a_polygon_that_stands_beside_its_node_sets_off(has_plugin, yaw_rad, err
                  'robots': {'truck': {'names': 'r*', 'footprint': rectangle(1.2, 0.8),
                                       'yaw_error_rad': error_rad}}},
         'robots': {'r1': {'at': 'home', 'path_follower': has_plugin}}, 'step_s': 0.1,
-        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, ScenarioCheckers)
+        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, CHECKERS)
     fleet.world.put(0, Pose(0.0, 0.07, yaw_rad))
     assert _x_after_order(fleet, 25.0) > 3.9
 
@@ -318,6 +318,6 @@ def test_a_polygon_reverses_all_the_way_out_of_an_obstructed_one_way_lane():
                            *([f'n{x}', f'n{x + 2}', 'oneway'] for x in range(2, 12, 2))],
                  'robots': {'truck': {'names': 'r*', 'footprint': rectangle(1.2, 0.8)}}},
         'robots': {'r1': {'at': 'home'}}, 'step_s': 0.1, 'lidar': True,
-        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, ScenarioCheckers)
+        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, CHECKERS)
     fleet.world.obstacles = (Obstacle(6.3, 0.0, 0.3, 'box'),)
     assert _x_after_order(fleet, 90.0) > 11.9

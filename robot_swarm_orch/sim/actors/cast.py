@@ -10,6 +10,8 @@ from robot_swarm_orch.sim.actors.customers import Customers
 from robot_swarm_orch.sim.actors.faulty_plugins import FaultyPlugins
 from robot_swarm_orch.sim.actors.stop_operators import StopOperators
 from robot_swarm_orch.sim.actors.workers import Workers
+from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
+from robot_swarm_orch.sim.checkers.transport_checks import TransportChecker
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.injection.injector import Injector
 from robot_swarm_orch.sim.injection.simulated_operator import Operator
@@ -66,13 +68,14 @@ class Cast:
             self.clients = fleet.customers = Customers(
                 fleet.site, seed, wanted.orders, wanted.from_s, wanted.until_s,
                 wanted.sequence_ratio, fleet.options.epoch_s)
-            fleet.judges.follow(self.clients.orders)
+            fleet.judges[TransportChecker].follow(self.clients.orders)
             self.operator = injector.part(Operator)
         if setup.workers:
-            self.workers = fleet.judges.workers = Workers(fleet, seed, end_s, injector.console)
+            self.workers = Workers(fleet, seed, end_s, injector.console)
+            fleet.judges.add_rule('call_buttons', self.workers)
         if setup.stops_from_s is not None:
-            self.stops = StopOperators(seed, fleet.stops, fleet.judges.stop, fleet.world.robots,
-                                       (setup.stops_from_s, end_s))
+            self.stops = StopOperators(seed, fleet.stops, fleet.judges[StopChecker],
+                                       fleet.world.robots, (setup.stops_from_s, end_s))
 
     def act(self) -> None:
         """Let each actor do what is due."""

@@ -16,7 +16,10 @@ from robot_swarm_orch.coordinator.state.site_versions import in_the_way
 from robot_swarm_orch.sim.actors import workers
 from robot_swarm_orch.sim.actors.cast import Cast
 from robot_swarm_orch.sim.actors.recovery_limits import bounds_of
+from robot_swarm_orch.sim.checkers.checks import LoadJudge, OrderJudge, SequenceChecker
 from robot_swarm_orch.sim.checkers.linearizability import order_violations
+from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
+from robot_swarm_orch.sim.checkers.transport_checks import TransportChecker
 from robot_swarm_orch.sim.engine.participants import Observer
 from robot_swarm_orch.sim.injection.injector import Injector
 from robot_swarm_orch.types import Leg, OrderState
@@ -29,6 +32,7 @@ _LOOK_STEPS = 10
 class RecoveryCheck(Observer):
     """`leader_found_s` and `orders_ended_s` count from the last fault."""
 
+    name = 'recovery'
     awaits = 'the fleet had recovered'
 
     def __init__(self, cast: Cast, injector: Injector):
@@ -140,7 +144,7 @@ class RecoveryCheck(Observer):
         fleet, clients = self._fleet, self._clients
         found = order_violations(clients.history)
         for name, replica in fleet.replicas.items():
-            fleet.judges.snapshots.compare(name, replica.state, again=True)
+            fleet.judges[SnapshotChecker].compare(name, replica.state, again=True)
         if not self.is_over:  # acknowledged commands may still be under way
             return found
         self._check_loads()
@@ -148,12 +152,12 @@ class RecoveryCheck(Observer):
                   for name in clients.amended_in_vain()]
         if (leader := fleet.leader()) is not None:
             found += clients.broken_series(fleet.replicas[leader].state,
-                                           fleet.judges.turn.latest_s)
+                                           fleet.judges[SequenceChecker].latest_s)
         return found + self._missed
 
     def _check_loads(self) -> None:
         judges, clients = self._fleet.judges, self._clients
-        transport = judges.transport
+        transport = judges[TransportChecker]
 
         def legs(state: OrderState) -> Dict[str, Leg]:
             return {transport.load_of(name): leg for name in clients.ended(state)
@@ -168,8 +172,9 @@ class RecoveryCheck(Observer):
             order = leader.state.order(name) if leader else None
             return None if order is None else saga.PUBLIC[saga.State(order.state)]
 
-        judges.order.close({load: leg.drop for load, leg in legs(OrderState.DONE).items()})
-        judges.load.close(
+        judges[OrderJudge].close(
+            {load: leg.drop for load, leg in legs(OrderState.DONE).items()})
+        judges[LoadJudge].close(
             {load: (leg.pick, leg.drop) for load, leg in legs(OrderState.CANCELLED).items()},
             {name: is_kept or is_excused(name) for name, is_kept in clients.promised().items()})
         leader = self._injector.console.leader()

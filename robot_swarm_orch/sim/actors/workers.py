@@ -7,11 +7,10 @@ import random
 from typing import Dict, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.outputs import Outputs
-from robot_swarm_orch.coordinator.state.events import WaitConfirmed, WaitTimedOut
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import Confirm, wait_in
 from robot_swarm_orch.raft import Entry, NORMAL
-from robot_swarm_orch.sim.checkers.workflow_checks import ConfirmationChecker, PlaceGroupChecker
+from robot_swarm_orch.sim.engine.checkers.workflows import Confirmations
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.injection.console import Console
 from robot_swarm_orch.site import Site
@@ -38,14 +37,13 @@ def suits(site: Site) -> bool:
 
 
 class Workers:
-    """A workload drawn from a seed, with its checkers."""
+    """A workload drawn from a seed."""
 
     def __init__(self, cluster: SimFleet, seed: int, until_s: float,
                  console: Optional[Console] = None):
         """Plan orders and presses up to a time, and listen to the cluster."""
         rng = self._rng = random.Random(f'workers {seed}')
         self._cluster, self._console, self._next_s = cluster, console or Console(cluster), 0.0
-        self.places, self.waits = PlaceGroupChecker(), ConfirmationChecker()
         self._orders = [(rng.uniform(2.0, until_s), self._order(f'w{number}'))
                         for number in range(ORDERS)]
         self._presses = sorted(rng.uniform(2.0, until_s) for _ in range(PRESSES - 1))
@@ -64,7 +62,7 @@ class Workers:
                           rng.choice(('fail', 'continue')))
         order = Order(name, name, OrderKind.MOVE if pick else OrderKind.GO, pick, drop)
         order = replace(order, work=Work(confirm=confirm)) if rng.random() < 0.8 else order
-        self.waits.expect(order)
+        self._cluster.judges[Confirmations].ordered[name] = order
         return order
 
     def step(self, now_s: float) -> None:
@@ -90,8 +88,6 @@ class Workers:
     def _overhear(self, _: str, outputs: Outputs) -> None:
         for status in outputs.statuses:
             name, wait = status.order_id, wait_in(status.reason)
-            self.places.feed(status)
-            self.waits.feed(status)
             if self._states.get(name) not in _ENDED:
                 self._states[name] = status.state
             if wait is not None and name not in _IGNORED and (name, wait) not in self._seen:
@@ -99,9 +95,7 @@ class Workers:
 
     def _committed(self, entry: Entry) -> None:
         for event in unpack(entry.data).events if entry.kind == NORMAL else ():
-            if isinstance(event, (WaitConfirmed, WaitTimedOut)):
-                self.waits.release(event.order_id, event.wait)
-            elif getattr(event, 'client', '') == 'button call' and event.order_id != _REMOTE:
+            if getattr(event, 'client', '') == 'button call' and event.order_id != _REMOTE:
                 self._called.add(event.order_id)
 
     def _pressed(self) -> int:
@@ -115,7 +109,7 @@ class Workers:
 
     @property
     def violations(self) -> List[str]:
-        """Return what the checkers have found."""
-        return self.places.violations + self.waits.violations + [
-            f'{self._pressed()} presses of the call button placed {len(self._called)} orders'
-        ] * (len(self._called) > self._pressed())
+        """Return a violation if the call button has placed more orders than it had presses."""
+        if len(self._called) <= self._pressed():
+            return []
+        return [f'{self._pressed()} presses of the call button placed {len(self._called)} orders']

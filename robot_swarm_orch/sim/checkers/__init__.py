@@ -1,3 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Invariant checkers for a simulated fleet, independent of the code that they check."""
+"""
+The rules of the invariant checkers: each takes plain facts, and knows nothing of the product.
+
+`sim/scenarios/checkers/catalog.py` lists the checkers that feed them during a run.
+"""

@@ -62,7 +62,7 @@ _BODIES_WITHOUT_TREE = 300 if IS_COMPILED else 12
 class OverlapJudge(Checker):
     """Counts contacts: two centres closer than twice the footprint radius."""
 
-    def __init__(self, robots, radius_m: float):
+    def __init__(self, robots, radius_m):
         """Know the robots' names, in index order, and the radius of all or of each."""
         self._robots = tuple(robots)
         radius = np.broadcast_to(radius_m, len(self._robots))

@@ -50,6 +50,12 @@ class FleetStock:
             yield Update(self._records, cause, delivered, self._chain(event),
                          getattr(event, 'operator_id', None))
 
+    def restore(self, snapshot: bytes) -> Records:
+        """Go on from the first snapshot of a restored cluster; return its records."""
+        self.state = FleetState.restore(snapshot)
+        self._records = self._read()
+        return self._records
+
     def _name(self, load: Optional[str]) -> Optional[str]:
         """Return a load id, unless the fleet has made it up from the id of an order."""
         return load if load and not self.state.ledger.is_provisional(load) else None

@@ -35,6 +35,10 @@ class LoadJudge(Checker):
             if place in self._storage:
                 self._stands[place] = order
 
+    def forget(self, place: str) -> None:
+        """Allow a drop at a place whose load the fleet cannot know of."""
+        self._stands.pop(place, None)
+
     def close(self, cancelled, promised) -> None:
         """
         Judge the ends that customers were told.

@@ -147,6 +147,20 @@ class OwnerJudge(Checker):
         self._holders = {}  # node -> robot that believes to hold it
         self._held = {}     # robot -> nodes that it believes to hold
 
+    @classmethod
+    def after_restore(cls, state) -> 'OwnerJudge':
+        """Return the checker of a cluster that starts with a `FleetState` from a backup."""
+        checker, keeper, versions = cls(), state.keeper, state.versions
+        checker.index, checker.names = state.index, list(keeper.names)
+        checker._shut, checker._last = set(keeper.shut_nodes), dict(enumerate(keeper.last_seq))
+        # Whatever the state says, a restore must have cleared every robot.
+        checker._cleared, checker._boots = set(checker._last), dict.fromkeys(checker._last, 0)
+        checker._in_force = {keeper.site_hash}
+        if versions.coming is not None:
+            checker._SiteProposed(versions.coming)
+            checker._is_told, checker._taken = versions.is_told, dict(versions.taken)
+        return checker
+
     def feed(self, index: int, events) -> None:
         """Take in the next committed entry's events, as (name of the kind, event)."""
         self.index = index

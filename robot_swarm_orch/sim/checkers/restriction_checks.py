@@ -4,6 +4,7 @@
 
 from typing import Any, Callable, Iterable, Mapping, Optional, Sequence, Set, Tuple
 
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.site import Site
 
@@ -17,6 +18,14 @@ class RestrictionChecker(Checker):
         """Start without restrictions."""
         self._paused: Set[str] = set()
         self._drained: Set[str] = set()
+
+    @classmethod
+    def after_restore(cls, state: FleetState) -> 'RestrictionChecker':
+        """Return the checker of a cluster that starts with the restrictions of a backup."""
+        checker, pauses = cls(), state.pauses
+        checker._paused = pauses.robots | ({_FLEET} if pauses.is_fleet else set())
+        checker._drained = set(pauses.drained)
+        return checker
 
     def feed(self, index: int, events: Iterable[Tuple[str, Any]], names: Sequence[str],
              owner: Mapping[int, int], site: Optional[Site] = None,

@@ -22,9 +22,9 @@ class SnapshotChecker(Checker):
     must have the same effects and state. So must every replica, however it reached that entry.
     """
 
-    def __init__(self) -> None:
-        """Start with an empty log."""
-        self._reference = FleetState()
+    def __init__(self, snapshot: Optional[bytes] = None) -> None:
+        """Start with an empty log, or with the first snapshot of a restored cluster."""
+        self._reference = FleetState() if snapshot is None else FleetState.restore(snapshot)
         self.rejected: Collection[int] = ()  # positions in the last entry, if it had a twin
         self._compared: Dict[str, FleetState] = {}
 

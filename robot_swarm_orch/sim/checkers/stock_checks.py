@@ -3,7 +3,7 @@
 """Compares the stock records of a fleet, and each delivery that it reports, with the pallets."""
 
 from collections import Counter
-from typing import Callable, Dict, List, Optional, Sequence, Set, Union
+from typing import Callable, Dict, Iterable, List, Optional, Sequence, Set, Union
 
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.checkers.stock_excuses import Excuses
@@ -36,6 +36,7 @@ class StockChecker(Checker):
         self._fenced: Set[str] = set()
         self._unreported: Counter[str] = Counter()
         self._excused_deliveries: List[str] = []
+        self._changed_s: Dict[Spot, float] = {}  # when its pallet or its record last changed
         pallets.listeners.append(self._moved)
         self._last_failed = ''
         pallets.on_failure, pallets.on_lost_report = self._failed, self._report_lost
@@ -56,6 +57,7 @@ class StockChecker(Checker):
 
     def _moved(self, move: Move) -> None:
         pallet, source, target, mover = move
+        self._changed_s.update(dict.fromkeys(filter(None, (source, target)), self._clock()))
         is_unheard = any(spot and spot.is_robot and spot.name in self._fenced
                          and spot not in self.records.in_transfer for spot in (source, target))
         if mover is Mover.PERSON or mover is Mover.ROBOT and is_unheard:
@@ -99,9 +101,28 @@ class StockChecker(Checker):
 
     # The records
 
+    def restored(self, records: Records, backup_s: float, robots: Iterable[str]) -> None:
+        """
+        Go on with the records of a backup, and excuse what has changed since it was made.
+
+        The restore clears all robots, so it also loses what their devices go on to do.
+        """
+        lost = [spot for spot, time_s in self._changed_s.items() if time_s >= backup_s]
+        self._replace_records(records)
+        self.excuses.add(records, *lost, *records.in_transfer)
+        self._fenced.update(robots)
+        self._unreported.clear()
+        self.compare()
+
+    def _replace_records(self, records: Records) -> None:
+        before, self.records = self.records, records
+        for spot, _ in before.loads.items() ^ records.loads.items():
+            self._changed_s[spot] = self._clock()
+
     def feed(self, update: Update) -> None:
         """Check the records after one event."""
-        before, self.records = self.records, update.records
+        before = self.records
+        self._replace_records(update.records)
         self._weigh(update.cause, before)
         self._check_conservation(update.cause, before)
         if isinstance(update.cause, Met) and update.cause.place in self._floor.slots:

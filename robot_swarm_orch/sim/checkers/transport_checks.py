@@ -65,6 +65,10 @@ class TransportChecker(Checker):
         self._dependents: Set[str] = set()  # were waiting for an order when it was stranded
         self._parameters: Dict[str, Parameters] = {}  # of each robot's latest action
 
+    def follow(self, orders: Mapping[str, Order]) -> None:
+        """Follow these orders instead, from before the first one is submitted."""
+        self._orders = orders
+
     def _transport(self, order_id: str) -> Optional[_Transport]:
         name = original_of(order_id)
         if name not in self._transports:

@@ -6,8 +6,9 @@ import re
 from typing import Dict, Set, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
+from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.sim.checkers.checker import Checker
-from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus
+from robot_swarm_orch.types import OrderKind, OrderState, OrderStatus
 
 _CHOSEN = re.compile(r'(?:^|, )(pick|drop|visit) at ([^ ,]+)')
 _USING = {OrderState.ASSIGNED: 'pick', OrderState.PICKING: 'pick', OrderState.WORKING: 'visit',
@@ -57,12 +58,12 @@ class ConfirmationChecker(Checker):
     def __init__(self) -> None:
         """Know of no order."""
         self.steps: Dict[Tuple[str, int], str] = {}  # (order, wait) -> the step that it let begin
-        self._orders: Dict[str, Order] = {}
+        self._orders: Dict[str, OrderSpec] = {}
         self._seqs: Dict[str, int] = {}
         self._waits: Dict[str, int] = {}  # order -> its latest wait
         self._ended: Set[Tuple[str, int]] = set()
 
-    def expect(self, order: Order) -> None:
+    def expect(self, order: OrderSpec) -> None:
         """Note an order that is submitted."""
         self._orders[order.order_id] = order
 

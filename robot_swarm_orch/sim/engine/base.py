@@ -4,7 +4,7 @@
 
 from functools import partial
 from random import Random
-from typing import Any, Callable, Dict, Iterable, List, Optional, Sequence, Tuple
+from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import check_fleet, RobotConfig
 from robot_swarm_orch.coordinator.outputs import Outputs
@@ -14,13 +14,16 @@ from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
 from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.client import Client
+from robot_swarm_orch.sim.engine.checkers.checker_set import CheckerSet
 from robot_swarm_orch.sim.engine.options import COARSEST_STEP_S, FleetOptions, STEP_S
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
+from robot_swarm_orch.sim.hardware.lidars import Lidar
 from robot_swarm_orch.sim.network import Network
 from robot_swarm_orch.sim.processes import CoordinatorHost
 from robot_swarm_orch.sim.relays import Relays
 from robot_swarm_orch.sim.signed_network import Authentication, SignedNetwork
 from robot_swarm_orch.sim.stop_topics import StopTopics
+from robot_swarm_orch.sim.third_party_vehicles import ThirdParty
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Motion, Order
@@ -37,7 +40,9 @@ class FleetBase:
     `timing_listeners` the name and duration [s] of each piece of work that a coordinator times.
     """
 
-    judges: Any  # `sim/checkers/panel.py: Judges`, or a subclass with more checkers
+    # `SimFleet` adds these.
+    lidars: Mapping[str, Sequence[Lidar]]
+    bought: Mapping[str, ThirdParty]
 
     def __init__(self, site: Site, seed: int, options: FleetOptions, placement: Placement,
                  planner: Optional[Planner]):
@@ -89,6 +94,7 @@ class FleetBase:
         self.names_groups = False               # messages carry a group id, as on the wire
         self.customers: Any = None              # takes the answers to calls, if anybody calls
 
+        self.judges = CheckerSet(self)
         self.listeners: List[Callable[[str, Outputs], object]] = []
         self.robot_listeners: List[Callable[[str, RobotOutputs], object]] = []
         self.timing_listeners: List[Callable[[str, float], object]] = []
@@ -107,6 +113,10 @@ class FleetBase:
         leading = [(replica.raft.term, name) for name, replica in self.replicas.items()
                    if replica.leads]
         return max(leading)[1] if leading else None
+
+    def due_robots(self) -> List[str]:
+        """Return the robots that tick in this step."""
+        raise NotImplementedError
 
     def config_of(self, robot: str) -> RobotConfig:
         """Return the settings of a robot."""

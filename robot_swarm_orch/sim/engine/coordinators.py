@@ -64,7 +64,7 @@ class Coordinators:
     def start(self, name: str) -> None:
         """Start a coordinator on what its disk holds; raises StorageError if the disk fails."""
         fleet, host = self._fleet, self._fleet.hosts[name]
-        witness = fleet.judges.committed
+        witness: Callable[[str, Any], None] = fleet.judges.committed
 
         def send_early(message: Any) -> None:
             fleet.coordinator_network.send(fleet.now_s, name, message.to, message, True)

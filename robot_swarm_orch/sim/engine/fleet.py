@@ -3,15 +3,16 @@
 """A simulated fleet: its parts, and the order in which they work in one step."""
 
 from time import perf_counter
-from typing import Any, Callable, List, Optional
+from typing import Callable, List, Optional, Sequence
 
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.day.forklift_tracker import ForkliftTracker
 from robot_swarm_orch.sim.day.oracle import Oracle
 from robot_swarm_orch.sim.engine.base import FleetBase, Placement
+from robot_swarm_orch.sim.engine.checkers.basic import BASIC_CHECKERS
+from robot_swarm_orch.sim.engine.checkers.checker_set import CheckerClass
 from robot_swarm_orch.sim.engine.coordinators import Coordinators, LeaderFactory
 from robot_swarm_orch.sim.engine.delivery import Delivery
 from robot_swarm_orch.sim.engine.options import FleetOptions, STEP_S, STEPS_PER_TICK
@@ -29,13 +30,14 @@ class SimFleet(FleetBase):
     """Coordinators and robots with their world. `bought` has the VDA 5050 vehicles by name."""
 
     def __init__(self, site: Site, robots: int, seed: int, options: FleetOptions = FleetOptions(),
-                 planner: Optional[Planner] = None, judges: Callable[[Any], Judges] = Judges,
+                 planner: Optional[Planner] = None,
+                 judges: Sequence[CheckerClass] = BASIC_CHECKERS,
                  leader: LeaderFactory = Leader, placement: Placement = ()):
         """
         Start all processes; no time has passed yet.
 
-        planner: for this site and robot, if one exists already. judges: makes the invariant
-        checkers for this fleet. placement: if not as the site places the robots.
+        planner: for this site and robot, if one exists already. judges: the invariant checkers,
+        of which those run that apply. placement: if not as the site places the robots.
         """
         super().__init__(site, seed, options, tuple(placement) or site.place_robots(robots),
                          planner)
@@ -52,9 +54,9 @@ class SimFleet(FleetBase):
             self.client = Client(site, seed, robots, options.backlog)
         if options.relays:
             self.relays = start_relays(self, self.relayed_peers)
-        self.judges = judges(self)
-        if self.relays is not None:
-            vars(self.judges).update(self.relays.checkers)
+        self.judges.start(judges)
+        for name, rule in self.relays.checkers.items() if self.relays else ():
+            self.judges.add_rule(name, rule)
         for index, name in enumerate(self.world.robots):
             self.robots[name] = self.robot_processes.boot(name, index)
         for name in options.coordinator.voters:

@@ -14,6 +14,9 @@ Actor = Callable[[], object]
 class Observer:
     """Checks or measures a run."""
 
+    name = ''
+    """Its name among the checkers of a result; '' for one that only measures."""
+
     awaits = ''
     """What the run has to go on for, in words; most observers wait for nothing."""
 

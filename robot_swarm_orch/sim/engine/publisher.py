@@ -27,7 +27,7 @@ class CoordinatorPublisher:
         send, now_s = fleet.network.send, fleet.now_s
         if fleet.names_groups and name in fleet.replicas:
             outputs = _of_group(outputs, fleet.replicas[name].raft.group_id)
-        fleet.judges.spoke(name, outputs)
+        fleet.judges.published(name, outputs)
         for message in outputs.messages:
             fleet.coordinator_network.send(now_s, name, message.to, message, True)
         lease = outputs.lease

@@ -7,6 +7,7 @@ from typing import Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.sim import by_hand
+from robot_swarm_orch.sim.checkers.transport_checks import TransportChecker
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.injection.console import Console, Waiting
 from robot_swarm_orch.types import STANDSTILL
@@ -74,7 +75,8 @@ class FloorWorker:
 
     def place_for_load(self, state: FleetState, order_id: str, rng: Random) -> str:
         """Return a free place for the load of an order, often the order's own pick or drop."""
-        site, leg = self._world.site, self._cluster.judges.transport.leg_of(order_id)
+        site, leg = self._world.site, self._cluster.judges[TransportChecker].leg_of(order_id)
+        assert leg is not None
         free = [name for name in (*site.storage, *site.stations)
                 if site.places[name].node not in site.only
                 and not state.slots.why_taken(name, order_id)

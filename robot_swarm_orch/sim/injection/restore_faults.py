@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.operator_commands import Enrolment, Pause, Settlement, Stranding
 from robot_swarm_orch.domain.recovery import DONE, PlanRecovery, STOCK_DIFFERENCE
 from robot_swarm_orch.sim import by_hand
+from robot_swarm_orch.sim.checkers.execution_checks import ExecutionChecker
 from robot_swarm_orch.sim.disk import SimDisk
 from robot_swarm_orch.sim.injection.console import Waiting
 from robot_swarm_orch.sim.injection.floor_worker import FloorWorker
@@ -43,6 +44,8 @@ class Restores:
         self.resent = self.resent_executed = 0
         self._injector, self._fleet, self._console = injector, injector.fleet, injector.console
         self._floor = FloorWorker(self._fleet, self._console)
+        self._executions = self._fleet.judges[ExecutionChecker]
+        self._fleet.names_groups = True  # robots have to tell the clusters apart
         self._routine: Optional[Waiting[None]] = None
         self._outbox: List[Tuple[float, Order]] = []
         self._count = 0
@@ -65,7 +68,7 @@ class Restores:
         while leader and self._outbox and self._outbox[-1][0] <= fleet.now_s:
             _, order = self._outbox.pop()
             self.resent += 1
-            self.resent_executed += (order.order_id in fleet.judges.order.touched
+            self.resent_executed += (order.order_id in self._executions.touched
                                      and leader.state.order(order.order_id) is None)
             fleet.coordinators.receive(leader.config.node_id, 'submit', order)
 
@@ -94,7 +97,7 @@ class Restores:
     def _start_from(self, backup: StoredLog) -> None:
         fleet, self._count = self._fleet, self._count + 1
         first = as_new_group(backup, f'restore {self._count}')
-        fleet.judges.restored()
+        fleet.judges.restored(first.snapshot, first.backup_index)
         for name, host in fleet.hosts.items():
             host.disk, host.store = host.disk and SimDisk(), None
             host.open_store().save(first.hard_state, (), first.snapshot)
@@ -125,7 +128,7 @@ class Restores:
         world, console = self._fleet.world, self._console
         state = yield from console.state()
         order = state.live.get(state.robots[robot].order_id)
-        where = order and self._fleet.judges.order.whereabouts(order.order_id, order.place('pick'))
+        where = order and self._executions.whereabouts(order.order_id, order.place('pick'))
         if self._floor.carries(robot) and where != robot:
             world.unload_by_hand(world.index_of[robot], None)
         if order is not None and order.state in saga.IN_DOUBT:

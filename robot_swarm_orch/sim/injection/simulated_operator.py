@@ -21,6 +21,7 @@ from robot_swarm_orch.domain.command_descriptor import (
 from robot_swarm_orch.domain.operator_commands import (
     AuditNote, Blockage, Clearance, DESCRIPTORS, Drain, Enrolment, generated_for, make_command,
     Pause, Retirement, Settlement, SlotWord, Stranding, Takeover, undone, Unloading)
+from robot_swarm_orch.sim.checkers.transport_checks import TransportChecker
 from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.sim.injection.console import Waiting
 from robot_swarm_orch.sim.injection.floor_worker import FloorWorker
@@ -110,7 +111,7 @@ class Operator:
     def _has_tracked_load(self, robot: str, order: Optional[OrderRecord]) -> bool:
         """Return whether a robot carries the load of an order that the checkers follow."""
         return (order is not None and self._floor.carries(robot)
-                and self._cluster.judges.transport.leg_of(order.order_id) is not None)
+                and self._cluster.judges[TransportChecker].leg_of(order.order_id) is not None)
 
     def _for_a_while(self, command: object, fault: Fault, what: str) -> Waiting[None]:
         yield from self._console.insist(command)
@@ -253,7 +254,7 @@ class Operator:
                 world.load_by_hand(world.index_of[robot])
                 self._injector.record(fault.kind, f'{robot}, for {place}')
                 yield from console.wait(1.0)
-                self._cluster.judges.transport.send_to(robot, place)
+                self._cluster.judges[TransportChecker].send_to(robot, place)
             yield from console.insist(Drain(robot, False, _WHO))
             if is_ready:
                 yield from console.insist(Unloading(robot, place, _WHO),

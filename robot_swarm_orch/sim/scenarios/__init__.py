@@ -8,8 +8,8 @@ Scenarios: a site, robots, orders and timed events, run in virtual time and chec
 
 Reading order: `model.py` (a scenario, frozen), `loading.py` (from a file to it, with the
 `parse_*.py` modules), `fleet.py` (the simulated fleet and its client), `actions.py` (what events
-do), `checking.py` (expectations), `invariants.py` and the `*_checkers.py` modules, `running.py`
-(the loop), `result.py` and `drawing.py`.
+do), `checking.py` (expectations), `checkers/catalog.py` (invariants), `running.py` (the loop),
+`result.py` and `drawing.py`.
 """
 
 from robot_swarm_orch.sim.scenarios.drawing import draw_result

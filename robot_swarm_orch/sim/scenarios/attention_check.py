@@ -75,6 +75,7 @@ def _names(order: OrderRecord, leader: Replica) -> Set[str]:
 class CheckedEnding(Observer):
     """The clean-up (`Ending`), between two times without any help."""
 
+    name = 'stalls_and_attention'
     awaits = 'the orders had ended or were on the list of what needs a person'
 
     def __init__(self, fleet: ScenarioFleet, start_s: float, add: Callable[[Document], None]):

@@ -25,6 +25,7 @@ class EncounterLog(Observer):
     def __init__(self, fleet: ScenarioFleet):
         """Begin before the first step."""
         self._fleet = fleet
+        self.name = 'people' if fleet.script.people else ''
         self._gap_m = inf
         self._events: List[EventResult] = []
         self._logged: Set[Tuple[str, str]] = set()

@@ -5,7 +5,7 @@
 from collections import deque
 from dataclasses import replace
 from math import inf
-from typing import Callable, Deque, Dict, List, Optional, Tuple, TYPE_CHECKING
+from typing import Callable, Deque, Dict, List, Optional, Sequence, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.coordinator.outputs import Outputs
@@ -20,8 +20,8 @@ from robot_swarm_orch.integrations.vda5050.conditions import by_key
 from robot_swarm_orch.operations.insight.orders import explain_order
 from robot_swarm_orch.operations.insight.picture import Picture, waits_from_json, waits_to_json
 from robot_swarm_orch.operations.insight.why import explain
-from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
+from robot_swarm_orch.sim.engine.checkers.checker_set import CheckerClass
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.scenarios.model import Command, FINAL_STATES, Scenario
 from robot_swarm_orch.site.node_names import node_name
@@ -31,7 +31,6 @@ from robot_swarm_orch.types import (
 if TYPE_CHECKING:
     from robot_swarm_orch.sim.scenarios.cameras import Cameras
 
-Checkers = Callable[['ScenarioFleet'], Judges]
 OnAnswer = Callable[[str], None]
 """Takes why a command was rejected, '' if it was carried out."""
 
@@ -47,13 +46,12 @@ class ScenarioFleet(SimFleet):
     stranded order goes on with its rescue. `order_changes` counts the entries of all orders.
     """
 
-    def __init__(self, scenario: Scenario, seed: int, checkers: Checkers):
+    def __init__(self, scenario: Scenario, seed: int, checkers: Sequence[CheckerClass]):
         """Place the robots; nothing has happened yet."""
         self.script, robots = scenario.script, scenario.script.robots
         super().__init__(scenario.site, len(robots), seed, self.script.options,
                          planner=self.script.planner, judges=checkers, leader=self.script.leader,
                          placement=[(one.name, one.node) for one in robots])
-        self.names_groups = self.script.checks == 'restores'
         self.listeners.append(self._coordinator_published)
         self.robot_listeners.append(self._robot_published)
         for index, robot in enumerate(robots):

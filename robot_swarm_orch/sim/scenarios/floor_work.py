@@ -11,6 +11,7 @@ from robot_swarm_orch.domain.order_reasons import UNKNOWN_PLACE
 from robot_swarm_orch.domain.stops.overview import naming, StopOverview
 from robot_swarm_orch.domain.stops.stop_set import stop_id
 from robot_swarm_orch.sim import by_hand
+from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
 from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.fleet import OnAnswer, ScenarioFleet
@@ -82,10 +83,11 @@ class FloorWork:
         """Press or release the emergency stop of a robot, or of the fleet ('')."""
         fleet, number = self._fleet, next(self._numbers)
         message = EmergencyStop('scenario', number, is_active, f'stop {number}' * is_active)
+        checker = fleet.judges[StopChecker]
         if is_active:
-            fleet.judges.stop.stopped(message.reason, robot)
+            checker.stopped(message.reason, robot)
         else:
-            fleet.judges.stop.released(fleet.judges.stop.presses(fleet.judges.stop.issued(robot)))
+            checker.released(checker.presses(checker.issued(robot)))
             message = naming(message, self._stops.held(fleet.now_s), robot)
         if fleet.relays is not None:
             message = self._with_unique_id(message, robot)

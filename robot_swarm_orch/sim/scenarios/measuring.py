@@ -7,12 +7,12 @@ from typing import Optional, Sequence
 
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.engine.base import Placement
+from robot_swarm_orch.sim.engine.checkers.basic import BASIC_CHECKERS
+from robot_swarm_orch.sim.engine.checkers.checker_set import CheckerClass
 from robot_swarm_orch.sim.engine.coordinators import LeaderFactory
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.injection.process_faults import LEADER
-from robot_swarm_orch.sim.scenarios.fleet import Checkers
 from robot_swarm_orch.sim.scenarios.model import Event, RobotSetup, Scenario, Script
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import Site
@@ -20,8 +20,8 @@ from robot_swarm_orch.site import Site
 
 def measured_run(site: Site, robots: int, seed: int, options: FleetOptions = FleetOptions(), *,
                  placement: Placement = (), events: Sequence[Event] = (),
-                 checkers: Checkers = Judges, leader: LeaderFactory = Leader,
-                 planner: Optional[Planner] = None) -> Run:
+                 checkers: Sequence[CheckerClass] = BASIC_CHECKERS,
+                 leader: LeaderFactory = Leader, planner: Optional[Planner] = None) -> Run:
     """
     Return the run of an endless scenario without expectations, before its first step.
 

@@ -136,7 +136,7 @@ class Script:
     confirm_every_s: float = 0.0  # how often a person confirms all waits; 0: never
     recover_every_s: float = 0.0  # how often a person answers guided recovery; 0: never
     check_log: bool = False
-    checks: str = ''  # a key of `running.CHECKERS`
+    checks: FrozenSet[str] = frozenset()  # of `parse_actors.CHECKS`
     actors: ActorSetup = ActorSetup()
     fault_ranges: FaultRanges = FaultRanges()
     faults_end_s: float = inf

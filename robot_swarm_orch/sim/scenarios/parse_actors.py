@@ -28,9 +28,9 @@ def with_verification(top: Section, site: Site, script: Script) -> Script:
     with faults.locating():
         ranges = replace(FaultRanges(), **{key: _range(faults, key)  # type: ignore[arg-type]
                                            for key in RANGE_KEYS if key in faults})
+    checks = frozenset(top.known(name, CHECKS, 'set of checks') for name in top.texts('checks'))
     script = replace(
-        script, checks=top.name('checks', CHECKS, 'set of checks') if 'checks' in top else '',
-        actors=_actors(top), fault_ranges=ranges,
+        script, checks=checks, actors=_actors(top), fault_ranges=ranges,
         faults_end_s=faults.number('end_s', 0.0) if 'end_s' in faults else inf)
     _check_needs(top, site, script)
     return script
@@ -66,9 +66,9 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
                             f'{{clients: {{}}}}`, or use the event `{event.target}`')
     injected = {event.fault.kind for event in script.events if event.fault}
     if 'back_up' in injected and not injected.isdisjoint(RESTORING) and (
-            script.checks != 'restores' or pallets or script.options.relays):
-        raise top.error('a restore loses the log that other checks follow: add `checks: '
-                        'restores`, and remove any `pallets` and `relays`')
+            actors.clients or script.options.relays):
+        raise top.error('a restore cannot be simulated with relays or random clients: remove '
+                        '`relays` and `clients`')
     needs = []
     if actors.clients or actors.stops_from_s is not None:
         needs += [(script.faults_end_s < inf, 'add `faults: {end_s: 30}`')]
@@ -78,7 +78,7 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
             (len(site.storage) > 1 and bool(site.stations),
              'give the site a station and two storage places'),
             (not script.orders, 'remove `orders`, because the clients order by themselves'),
-            (script.checks in ('', 'overshoot'),
+            (script.checks <= {'overshoot'},
              'remove `checks`, because the clients check progress by themselves')]
     if actors.workers:
         needs += [(actors.clients is not None, 'add `clients: {}` beside the workers'),
@@ -89,5 +89,5 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
         needs += [(False, 'add `clean_up_from_s`, from which on the list is checked')]
     if unmet := [advice for is_met, advice in needs if not is_met]:
         raise top.error(f'these actors cannot run: {"; ".join(unmet)}')
-    if script.checks == 'breakdowns' and any(one.order.legs for one in script.orders):
+    if 'breakdowns' in script.checks and any(one.order.legs for one in script.orders):
         raise top.error('`checks: breakdowns` is for single transports and drives: remove `legs`')

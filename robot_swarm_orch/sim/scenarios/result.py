@@ -4,6 +4,7 @@
 
 from collections import Counter
 from dataclasses import asdict, dataclass, field
+from textwrap import wrap
 from typing import Iterator, List, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.sim.scenarios.model import Scenario
@@ -15,6 +16,7 @@ if TYPE_CHECKING:
 
 MET, FAILED, UNDECIDED = 'met', 'failed', 'undecided'
 _LINES_MAX = 8
+_LINE_WIDTH = 99
 SYNTHETIC = ('The bundled detectors were trained on synthetic images from this same renderer: '
              'this shows the pipeline, not accuracy in the real world.')
 
@@ -124,6 +126,7 @@ class Result:
     pallets: Optional[Tuple[PalletResult, ...]] = None  # None unless they are simulated
     excused: Tuple[str, ...] = ()  # wrong deliveries and records that the fleet could not notice
     faults_missed: Tuple[str, ...] = ()  # injected, but found nothing to hit
+    checkers: Tuple[str, ...] = ()  # the names of the invariant checkers that ran
 
     @property
     def passed(self) -> bool:
@@ -149,7 +152,8 @@ class Result:
                     'excused': list(self.excused)}),
                 **({'faults_missed': list(self.faults_missed)} if self.faults_missed else {}),
                 **{key: [asdict(item) for item in getattr(self, key)]
-                   for key in ('checks', 'orders', 'robots', 'events')}}
+                   for key in ('checks', 'orders', 'robots', 'events')},
+                'checkers': list(self.checkers)}
 
 
 def headline(result: Result) -> str:
@@ -195,6 +199,8 @@ def _summary(result: Result) -> Iterator[str]:
     if result.events_skipped:
         yield (f'The run ended before {result.events_skipped} of the events; --full runs to '
                'duration_s.')
+    yield from wrap(f'Checkers that ran: {", ".join(result.checkers) or "none"}', _LINE_WIDTH,
+                    subsequent_indent='  ')
 
 
 def _part(title: str, lines: List[str]) -> Iterator[str]:

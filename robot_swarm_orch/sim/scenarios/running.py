@@ -10,38 +10,30 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 from traceback import extract_tb
-from typing import Callable, Dict, Iterator, List, Optional, Tuple
+from typing import Callable, Iterator, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.sim.actors.cast import Cast, with_plugins
 from robot_swarm_orch.sim.actors.faulty_plugins import FaultyPlugins
 from robot_swarm_orch.sim.actors.recovery_check import RecoveryCheck
+from robot_swarm_orch.sim.checkers.stock_checks import StockChecker
+from robot_swarm_orch.sim.engine.checkers.checker_set import CheckerClass
 from robot_swarm_orch.sim.engine.options import STEP_S
 from robot_swarm_orch.sim.engine.participants import Actor, Observer, Sampler
 from robot_swarm_orch.sim.scenarios.actions import Director
 from robot_swarm_orch.sim.scenarios.attention_check import CheckedEnding
-from robot_swarm_orch.sim.scenarios.breakdown_checkers import BreakdownCheckers
+from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.sim.scenarios.checking import Checker
 from robot_swarm_orch.sim.scenarios.encounters import EncounterLog
-from robot_swarm_orch.sim.scenarios.feature_checkers import CombinationCheckers
-from robot_swarm_orch.sim.scenarios.fleet import Checkers, ScenarioFleet
-from robot_swarm_orch.sim.scenarios.invariants import (
-    DeliveryChecker, OvershootCheckers, ScenarioCheckers)
-from robot_swarm_orch.sim.scenarios.liveness_checkers import LivenessCheckers
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.scenarios.model import FINAL_STATES, Scenario, TimedOrder
 from robot_swarm_orch.sim.scenarios.recording import Recorder
-from robot_swarm_orch.sim.scenarios.restore_checkers import RestoreCheckers
 from robot_swarm_orch.sim.scenarios.result import OrderResult, PalletResult, Result, RobotResult
 from robot_swarm_orch.sim.scenarios.stall_check import Ending
 from robot_swarm_orch.types import OrderState
 
 Progress = Callable[[float, int], None]
-
-CHECKERS: Dict[str, Checkers] = {
-    '': ScenarioCheckers, 'liveness': LivenessCheckers, 'features': CombinationCheckers,
-    'breakdowns': BreakdownCheckers, 'overshoot': OvershootCheckers, 'restores': RestoreCheckers}
-"""The invariant checkers for each value of a scenario's `checks`."""
 
 _CHECK_STEPS = 10
 _SAMPLE_STEPS = 50
@@ -67,8 +59,8 @@ class Run:
     """
 
     def __init__(self, scenario: Scenario, seed: Optional[int] = None,
-                 checkers: Optional[Checkers] = None):
-        """Set up the fleet; checkers: in the place of those that the scenario names."""
+                 checkers: Sequence[CheckerClass] = CHECKERS):
+        """Set up the fleet; checkers: of these, the ones that apply are run."""
         self._scenario, script = scenario, scenario.script
         self._seed = scenario.seed if seed is None else seed
         check(seed is None or 0 <= seed <= SEED_MAX,
@@ -76,8 +68,7 @@ class Run:
         self.plugins = FaultyPlugins(self._seed) if script.actors.plugins else None
         if self.plugins is not None:
             script = replace(script, options=with_plugins(script.options, self.plugins))
-        fleet = self.fleet = ScenarioFleet(replace(scenario, script=script), self._seed,
-                                           checkers or CHECKERS[script.checks])
+        fleet = self.fleet = ScenarioFleet(replace(scenario, script=script), self._seed, checkers)
         self.director = Director(fleet, script)
         self.injector = self.director.injector
         self.cast = Cast(script.actors, self.injector)
@@ -94,8 +85,7 @@ class Run:
         if script.actors.clean_up_from_s is not None:
             self.observers.append((CheckedEnding if script.actors.checks_attention else Ending)(
                 fleet, script.actors.clean_up_from_s, self.director.add_written))
-        if isinstance(fleet.judges, Observer):
-            self.observers.append(fleet.judges)
+        self.observers += [one for one in fleet.judges.members if isinstance(one, Observer)]
 
     def every(self, period_s: float, sample: Callable[[], object]) -> None:
         """Call a function after each step that ends at a multiple of a period."""
@@ -192,22 +182,23 @@ class Run:
         if self.plugins is not None:  # these are meant to fail, and each failure must be reported
             findings += self.plugins.violations(len(plugin_failures))
             plugin_failures = []
-        if isinstance(fleet.judges.order, DeliveryChecker):
-            fleet.judges.order.close([one.order.order_id for one in script.orders
-                                      if self._state(one) == OrderState.DONE])
+        fleet.judges.finished()
         if script.check_log and self.director.client is not None and not self._has_crashed:
             with self._catching():
                 self.director.client.log.read_all(fleet.world.site)
         orders = (*map(self._order, script.orders), *self._orders_of_clients())
         robots = tuple(map(self._robot, fleet.robots))
+        stock = fleet.judges.get(StockChecker)
+        checkers = (*fleet.judges.names(), *(one.name for one in self.observers if one.name))
         return Result(
             self._scenario, self._seed, time_s, checks,
             (*fleet.judges.violations(), *findings), orders, robots,
             tuple(self.director.log), self.director.skipped,
             round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples),
             tuple(plugin_failures), self._encounters.result(), self._pallets(),
-            () if fleet.judges.stock is None else tuple(fleet.judges.stock.excused()),
-            tuple(f'{fault.at_s:.1f} s: {fault.kind}' for fault in self.injector.missed))
+            () if stock is None else tuple(stock.excused()),
+            tuple(f'{fault.at_s:.1f} s: {fault.kind}' for fault in self.injector.missed),
+            tuple(dict.fromkeys(checkers)))
 
     def _pallets(self) -> Optional[Tuple[PalletResult, ...]]:
         pallets = self.fleet.world.pallets

@@ -17,9 +17,9 @@ from robot_swarm_orch.domain.order_reasons import Bar, BY_ALARM, NEEDS_RECOVERY,
 from robot_swarm_orch.domain.reasons import INFO
 from robot_swarm_orch.sim.checkers.liveness_checks import STALL
 from robot_swarm_orch.sim.engine.participants import Observer
+from robot_swarm_orch.sim.scenarios.checkers.progress import limits_of
 from robot_swarm_orch.sim.scenarios.clean_up import CleanUp
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
-from robot_swarm_orch.sim.scenarios.liveness_checkers import limits_of
 from robot_swarm_orch.util.documents import Document
 
 ENDING_MAX_S = 1200
@@ -37,6 +37,7 @@ _NO_EXCUSES = (OrderReason.NO_PLACE, OrderReason.GROUP_UNUSABLE, OrderReason.BES
 class Ending(Observer):
     """Cleans up after the operator, until no order is due or the fleet has stalled."""
 
+    name = 'stalls'
     awaits = 'the orders that are due had ended'
 
     def __init__(self, fleet: ScenarioFleet, start_s: float, add: Callable[[Document], None]):

@@ -10,7 +10,6 @@ from typing import Any, Dict, List, Optional
 import numpy as np
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
-from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.engine.options import (
     COARSE_STEP_S, COARSEST_STEP_S, FleetOptions, VehicleSetup)
 from robot_swarm_orch.sim.scenarios.measuring import measured_run
@@ -45,16 +44,6 @@ class _SparingLeader(Leader):
         return super().decide(now_s, propose)
 
 
-class _NoChecks(Judges):
-    """Skips the invariant checkers, which `swarm verify` runs; crashes are still recorded."""
-
-    def moved(self, happenings: Any) -> None:
-        """Check nothing."""
-
-    def ticked(self, robot: Any, inputs: Any, outputs: Any) -> None:
-        """Check nothing."""
-
-
 class SizedFleet:
     """The `run` of a fleet without orders; `chargers` are the nodes of those that it may use."""
 
@@ -69,8 +58,9 @@ class SizedFleet:
         first = self.chargers[:round(charging)]
         nodes = list(dict.fromkeys([*first, *(node for _, node in site.place_robots(robots))]))
         self._leader: Optional[Leader] = None
+        # No invariant checkers, which `swarm verify` runs; crashes are still recorded.
         self.run = measured_run(site, robots, settings.seed,
-                                _options(study, site, study.vehicles(robots)), checkers=_NoChecks,
+                                _options(study, site, study.vehicles(robots)), checkers=(),
                                 leader=self._lead, placement=list(zip(robot_ids(robots), nodes)))
         battery = self.run.fleet.world.battery
         low, high = CoordinatorConfig.charge_below, CoordinatorConfig.charge_enough

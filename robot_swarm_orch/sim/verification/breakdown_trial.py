@@ -8,7 +8,7 @@ from time import process_time
 from typing import Dict, Iterator
 
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
-from robot_swarm_orch.sim.scenarios.breakdown_checkers import BreakdownCheckers
+from robot_swarm_orch.sim.scenarios.checkers.breakdowns import Breakdowns
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.breakdowns import generate_breakdowns
 from robot_swarm_orch.sim.sites.generator import Generated
@@ -27,13 +27,14 @@ def run_breakdowns(generated: Generated, shrink_runs: int = 0) -> SeedOutcome:
     """Run a scenario until all is decided; the explanation describes the whole run."""
     started_s = process_time()
     run = Run(load_scenario({**generated.scenario, 'checks': 'breakdowns'}))
-    result, checkers = run.finish(), run.fleet.judges
+    result, checkers = run.finish(), run.fleet.judges[Breakdowns]
     failure = next(iter(result.violations), '')
     record = SeedRecord(
         generated.seed, generated.family, generated.features, len(result.robots),
         len(result.orders), True, generated.is_at_limit, failure, result.time_s, None, False, 0.0,
         round(min(robot.battery_min for robot in result.robots), 3), 0.0,
-        round(process_time() - started_s, 2), _counts(result, checkers))
+        round(process_time() - started_s, 2), _counts(result, checkers),
+        checkers=result.checkers)
     explanation = '\n'.join(_describe(generated, result, checkers))
     if not failure:
         return SeedOutcome(record, explanation)
@@ -41,7 +42,7 @@ def run_breakdowns(generated: Generated, shrink_runs: int = 0) -> SeedOutcome:
     return SeedOutcome(record, f'{explanation}\n{shrunk.summary}', shrunk.yaml)
 
 
-def _counts(result: Result, checkers: BreakdownCheckers) -> Dict[str, int]:
+def _counts(result: Result, checkers: Breakdowns) -> Dict[str, int]:
     checker, floor = checkers.breakdown, checkers.floor
     died_s = min((event.at_s for event in result.scenario.script.events
                   if event.action == 'kill' and event.target in floor.robots), default=inf)
@@ -57,7 +58,7 @@ def _counts(result: Result, checkers: BreakdownCheckers) -> Dict[str, int]:
             **Counter(f'live robots, charging {one.value}' for one in checker.charging.values())}
 
 
-def _describe(generated: Generated, result: Result, checkers: BreakdownCheckers) -> Iterator[str]:
+def _describe(generated: Generated, result: Result, checkers: Breakdowns) -> Iterator[str]:
     """Yield the site, the timeline, and the final state of robots and orders."""
     site, scenario, checker = result.scenario.site, generated.scenario, checkers.breakdown
     yield 'lanes: ' + ', '.join(
@@ -75,8 +76,9 @@ def _describe(generated: Generated, result: Result, checkers: BreakdownCheckers)
         *((one.time_s, f'{one.text} {one.rejection}') for one in result.events),
         *((time_s, f'{one.order_id} {state} {robot}')
           for one in result.orders for time_s, state, robot in one.history))))
+    whys = {robot.name: robot.why for robot in result.robots}
     for name, robot in checkers.floor.robots.items():
         nodes = ', '.join(node_name(site, node) for node in sorted(robot.reserved))
         state = f', charging {checker.charging[name].value}' if name in checker.charging else ''
-        yield f'{name} ({robot.battery:.0%}{state}) on {nodes}: {checkers.cluster.why(name)}'
+        yield f'{name} ({robot.battery:.0%}{state}) on {nodes}: {whys[name]}'
     yield from (order.why for order in result.orders if order.why)

@@ -7,7 +7,7 @@ from typing import Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.sim.scenarios import load_scenario
-from robot_swarm_orch.sim.scenarios.feature_checkers import PAIRS
+from robot_swarm_orch.sim.scenarios.checkers.feature_use import PAIRS
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.combinations import (
     extras_of, FEATURES, features_of, generate_combination)

@@ -7,7 +7,10 @@ import gc
 from time import process_time
 from typing import Callable, Dict, NamedTuple, Optional
 
+from robot_swarm_orch.sim.checkers.liveness_checks import LivenessChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
+from robot_swarm_orch.sim.scenarios.checkers.feature_use import FeatureUse
+from robot_swarm_orch.sim.scenarios.checkers.progress import LeaderSteps
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.energy import with_energy_conflicts
 from robot_swarm_orch.sim.sites.generator import generate, Generated
@@ -70,7 +73,7 @@ def run_generated(generated: Generated, full_solo: bool = False, checks: str = '
     run = Run(load_scenario({**generated.scenario, 'checks': checks}))
     prepare(run)
     checkers = run.fleet.judges
-    storage = StorageCounts(run.fleet, checkers)
+    storage = StorageCounts(run.fleet)
     result = _finish(run)
     failure, solo = _failure_of(result), _Solo()
     if is_compared and not (failure or generated.has_faults or DAY in generated.features):
@@ -80,10 +83,11 @@ def run_generated(generated: Generated, full_solo: bool = False, checks: str = '
     record = SeedRecord(
         generated.seed, generated.family, generated.features, len(result.robots),
         len(result.orders), generated.has_faults, generated.is_at_limit, finding, result.time_s,
-        solo.ratio, solo.is_bound, round(checkers.liveness.longest_share, 3),
+        solo.ratio, solo.is_bound, round(checkers[LivenessChecker].longest_share, 3),
         round(min(robot.battery_min for robot in result.robots), 3),
-        round(1e3 * checkers.leader_step_s, 1), round(process_time() - started_s, 2),
-        covered=checkers.covered() if checks == 'features' else None, storage=storage.result())
+        round(1e3 * checkers[LeaderSteps].longest_s, 1), round(process_time() - started_s, 2),
+        covered=checkers[FeatureUse].covered() if checks == 'features' else None,
+        storage=storage.result(), checkers=result.checkers)
     if failure is None:
         return SeedOutcome(record)
     shrunk = shrink_failure(failure.result, shrink_runs)

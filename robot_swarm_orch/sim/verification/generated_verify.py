@@ -26,7 +26,8 @@ from robot_swarm_orch.sim.verification.random_operator.trial import (
     requests_table, run_operator_seed)
 from robot_swarm_orch.sim.verification.saving import save_scenario
 from robot_swarm_orch.sim.verification.seed_records import (
-    append_records, counts_table, figure_lines, read_records, SeedRecord, summary_table)
+    append_records, checkers_text, counts_table, figure_lines, read_records, SeedRecord,
+    summary_table)
 from robot_swarm_orch.sim.verification.storage_counts import storage_table
 from robot_swarm_orch.sim.verification.vehicle_trial import run_vehicle_seed, vehicles_table
 from robot_swarm_orch.sim.verification.verify import shared_out
@@ -89,6 +90,7 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(*coverage_table(records, missed), sep='\n')
     for line in (*storage_table(records), *figure_lines(records)):
         show(line)
+    show(checkers_text(record.checkers for record in records))
     show(f'{len(seeds)} seeds from {seeds[0]},{at_limit} in '
          f'{perf_counter() - started_s:.0f} s: '
          + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed') + shortfall(missed))

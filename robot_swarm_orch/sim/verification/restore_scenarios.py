@@ -72,7 +72,7 @@ def with_restores(scenario: Document) -> Document:
     last = {'order_id': 'new', 'at_s': end_s, 'created_at': _EPOCH_S + end_s, 'priority': 0,
             **_work(rng, site, picks, 1)}
     kept = {key: value for key, value in scenario.items() if key not in ('actors', 'pallets')}
-    return {**kept, 'checks': PROFILE, 'epoch_s': _EPOCH_S, 'duration_s': end_s + _LAST_ORDERS_S,
+    return {**kept, 'epoch_s': _EPOCH_S, 'duration_s': end_s + _LAST_ORDERS_S,
             'step_s': _STEP_S, 'coordinator': {**scenario['coordinator'], **_TIMERS},
             'orders': [*orders, last],
             'expect': [{'order': order['order_id'], 'state': 'any'} for order in orders]}

@@ -6,6 +6,7 @@ from collections import Counter
 from dataclasses import asdict, dataclass, field
 import json
 from pathlib import Path
+from textwrap import fill
 from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.errors import ConfigError
@@ -26,6 +27,7 @@ class SeedRecord:
     requests: what happened how often in a run of the random operator; else None.
     storage: what robots did in racks and deep lanes; None if the site has none.
     vehicles: what happened how often in a run with drawn vehicles; else None.
+    checkers: the names of the invariant checkers that ran.
     """
 
     seed: int
@@ -48,6 +50,7 @@ class SeedRecord:
     requests: Optional[Dict[str, int]] = field(default=None, hash=False)
     storage: Optional[Dict[str, int]] = field(default=None, hash=False)
     vehicles: Optional[Dict[str, int]] = field(default=None, hash=False)
+    checkers: Tuple[str, ...] = ()
 
 
 def read_records(path: Path) -> List[SeedRecord]:
@@ -66,7 +69,8 @@ def read_records(path: Path) -> List[SeedRecord]:
 
 def _record(line: str) -> SeedRecord:
     values = json.loads(line)
-    return SeedRecord(**{**values, 'features': tuple(values['features'])})
+    return SeedRecord(**{**values, 'features': tuple(values['features']),
+                         'checkers': tuple(values.get('checkers', ()))})
 
 
 def append_records(path: Path, records: Iterable[SeedRecord]) -> None:
@@ -102,6 +106,14 @@ def figure_lines(records: Sequence[SeedRecord]) -> List[str]:
         if count := sum(name in one.features for one in records):
             lines.append(f'with {text}: {count} of {len(records)} seeds')
     return lines
+
+
+def checkers_text(names_by_seed: Iterable[Sequence[str]]) -> str:
+    """Return in how many seeds each invariant checker ran."""
+    seeds = Counter(name for names in names_by_seed for name in names)
+    counts = ', '.join(f'{name}={count}' for name, count in sorted(seeds.items()))
+    return fill(f'seeds in which each checker ran: {counts or "none"}', 99,
+                subsequent_indent='  ').replace('=', ' ')
 
 
 def counts_table(records: Sequence[SeedRecord]) -> List[str]:

@@ -10,7 +10,8 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.dig_orders import cause_of
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.raft import Entry, NORMAL
-from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
+from robot_swarm_orch.sim.checkers.loaded_speed_checks import LoadedSpeedChecker
+from robot_swarm_orch.sim.engine.checkers.stock import Stock
 from robot_swarm_orch.sim.hardware.pallets import Move, Mover
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
@@ -33,27 +34,27 @@ COUNTED = {
 class StorageCounts:
     """Watches the pallets and the log of a fleet that has not started yet."""
 
-    def __init__(self, fleet: ScenarioFleet, checkers: StrictJudges):
+    def __init__(self, fleet: ScenarioFleet):
         """Watch only if the site has deep lanes."""
-        self._fleet, self._checkers = fleet, checkers
+        self._fleet = fleet
         self._counts, self._buried = Counter[str](), set[str]()
         self._amended: Dict[str, Tuple[str, bool]] = {}  # order -> its drop; was it loaded?
         self._emptied: Set[Tuple[str, str]] = set()      # (cause, place that was dug for it)
         if fleet.site.deep_lanes and fleet.world.pallets is not None:
             fleet.world.pallets.listeners.append(self._moved)
-            checkers.followers.append(self._committed)
+            fleet.judges.followers.append(self._committed)
 
     def result(self) -> Optional[Dict[str, int]]:
         """Return a count for each key of COUNTED; None if the site has no deep lanes."""
         if not self._fleet.site.deep_lanes:
             return None
-        speeds = self._checkers.loaded_speed
+        speeds = self._fleet.judges[LoadedSpeedChecker]
         return {**dict.fromkeys(COUNTED, 0), **self._counts, 'buried': len(self._buried),
-                'loaded_speed': len(speeds.at_limit) if speeds else 0}
+                'loaded_speed': len(speeds.at_limit)}
 
     @property
     def _orders(self) -> Dict[str, OrderRecord]:
-        return dict(self._checkers.fleet_stock.state.live)
+        return dict(self._fleet.judges[Stock].log.state.live)
 
     def _committed(self, entry: Entry) -> None:
         orders, pallets = self._orders, self._fleet.world.pallets

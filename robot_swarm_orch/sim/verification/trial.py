@@ -12,6 +12,9 @@ from dataclasses import dataclass, field, fields
 from typing import Any, Tuple
 
 from robot_swarm_orch.sim.actors.recovery_limits import Bounds, bounds_of
+from robot_swarm_orch.sim.checkers.word_checks import CommandJudge, RestJudge
+from robot_swarm_orch.sim.engine.checkers.consensus import Elections
+from robot_swarm_orch.sim.engine.checkers.statistics import DispatchCounts, RunDigest
 from robot_swarm_orch.sim.injection.restore_faults import Restores
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -72,6 +75,7 @@ class Outcome:
     shrinking: str = ''                               # how much of the seed's scenario that has
     resent: int = 0                                   # orders sent again after a restore
     resent_executed: int = 0                          # ... begun, and not in the backup
+    checkers: Tuple[str, ...] = ()                    # the names of those that ran
 
 
 def start_trial(trial: Trial) -> Tuple[Run, Schedule]:
@@ -101,21 +105,23 @@ def _outcome(run: Run, result: Result, schedule: Schedule) -> Outcome:
             console.count(command, *answer)
     return Outcome(
         seed=result.seed, profile=schedule.profile, virtual_s=result.time_s,
-        faults=run.injector.counts.total(), leader_changes=max(0, len(checkers.leaders) - 1),
+        faults=run.injector.counts.total(),
+        leader_changes=max(0, len(checkers[Elections].leaders) - 1),
         orders_done=len(clients.ended(OrderState.DONE)),
         orders_failed=len(clients.ended(OrderState.FAILED)),
         orders_cancelled=len(clients.ended(OrderState.CANCELLED)),
         calls=len(clients.history), stop_acts=run.cast.stops.count if run.cast.stops else 0,
-        refused_stale=checkers.command.refused_stale,
+        refused_stale=checkers[CommandJudge].refused_stale,
         held_back=fleet.network.held_back + fleet.coordinator_network.held_back,
         leader_found_s=recovery.leader_found_s, orders_ended_s=recovery.orders_ended_s,
-        rest_s=checkers.rest.longest_s, digest=checkers.digest, bounds=recovery.bounds,
-        violations=findings_of(result),
+        rest_s=checkers[RestJudge].longest_s, digest=checkers[RunDigest].digest,
+        bounds=recovery.bounds, violations=findings_of(result),
         log=[f'{event.time_s:7.2f} s  {event.text}' for event in result.events],
-        schedule=str(schedule), features=checkers.features.counts,
+        schedule=str(schedule), features=checkers[DispatchCounts].counts,
         plugin_faults=run.plugins.faults if run.plugins else 0,
         fault_counts=dict(run.injector.counts), accepted=dict(console.accepted),
-        rejected=dict(console.rejected), scenario_features=features_in(result.scenario))
+        rejected=dict(console.rejected), scenario_features=features_in(result.scenario),
+        checkers=result.checkers)
 
 
 def _outcome_of_restores(run: Run, result: Result, schedule: Schedule) -> Outcome:
@@ -130,7 +136,7 @@ def _outcome_of_restores(run: Run, result: Result, schedule: Schedule) -> Outcom
         schedule=str(schedule), fault_counts=dict(injector.counts),
         accepted=dict(injector.console.accepted), rejected=dict(injector.console.rejected),
         scenario_features=features_in(result.scenario), resent=restores.resent,
-        resent_executed=restores.resent_executed)
+        resent_executed=restores.resent_executed, checkers=result.checkers)
 
 
 def summary_fields() -> Tuple[str, ...]:

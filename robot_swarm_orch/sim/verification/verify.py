@@ -25,6 +25,7 @@ from robot_swarm_orch.sim.injection.console import COMMANDS
 from robot_swarm_orch.sim.verification import features
 from robot_swarm_orch.sim.verification.profiles import FaultOptions, KINDS
 from robot_swarm_orch.sim.verification.saving import FAILURES, save_scenario
+from robot_swarm_orch.sim.verification.seed_records import checkers_text
 from robot_swarm_orch.sim.verification.trial import Outcome, run_trial, summary_fields, Trial
 from robot_swarm_orch.util import ray_pool
 from robot_swarm_orch.util.yaml_files import read_yaml
@@ -181,6 +182,7 @@ def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
             + f', plugin failures {sum(outcome.plugin_faults for outcome in outcomes)}',
             99, subsequent_indent='  '),
         *_restores_text(outcomes), *_features_text(outcomes), *_counts_text(outcomes),
+        checkers_text(outcome.checkers for outcome in outcomes),
         'profiles: ' + ', '.join(f'{name} {count}' for name, count in sorted(profiles.items())),
         f'{len(outcomes)} seeds from {options.first_seed} with {options.robots} robots in '
         f'{wall_s:.0f} s on {options.workers} '

@@ -4,6 +4,7 @@
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.sim.checkers.checks import OverlapJudge
+from robot_swarm_orch.sim.engine.checkers.bodies import RobotContacts
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
@@ -36,7 +37,8 @@ class Fleet(SimFleet):
             scans=bool(box)),
             leader=self.errands.lead, placement=[(name, way[0]) for name, way in nodes.items()])
         self.world.obstacles = (parse_obstacle(box),) if box else ()
-        self.judges.overlap = OverlapJudge(self.world.robots, NEAREST_M / 2.0)
+        contacts = self.judges[RobotContacts]
+        contacts.circles = contacts.use(OverlapJudge(self.world.robots, NEAREST_M / 2.0))
 
     def until(self, holds, within_s=90.0):
         self.run(within_s, holds)

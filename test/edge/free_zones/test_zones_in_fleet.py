@@ -11,7 +11,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
 from robot_swarm_orch.edge.free_zones.free_floor import way_round
-from robot_swarm_orch.sim.checkers.checks import InsideJudge
+from robot_swarm_orch.sim.checkers.checks import InsideJudge, OrderJudge
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -73,8 +73,8 @@ def moves(*pairs):
 
 def judged(cluster):
     """Return what the judges found, with the orders' ends included."""
-    cluster.judges.order.close({name: cluster.client.orders[name].drop
-                                for name in cluster.client.done_s})
+    cluster.judges[OrderJudge].close(
+        {name: cluster.client.orders[name].drop for name in cluster.client.done_s})
     return cluster.judges.violations()
 
 

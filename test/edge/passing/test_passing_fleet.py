@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 from robot_swarm_orch.domain.robot_states import Passing
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
+from robot_swarm_orch.sim.checkers.reservation_checks import ReservationChecker
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.walking import Walk
 from robot_swarm_orch.sim.process_delays import RandomDelays
@@ -83,7 +84,8 @@ def test_mutant_that_passes_without_reserving_is_caught(monkeypatch):
                         np.zeros((len(points), len(traffic)), bool))
     trip = beside_a_pocket()
     trip.advance(18)
-    assert any('outside its reserved' in one for one in trip.fleet.judges.reservation.violations)
+    found = trip.fleet.judges[ReservationChecker].violations
+    assert any('outside its reserved' in one for one in found)
 
 
 def test_robot_that_is_refused_a_node_gives_up_and_passes_when_it_is_free():

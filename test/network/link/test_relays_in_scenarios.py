@@ -19,6 +19,7 @@ from robot_swarm_orch.network.link.known_stops import KnownStops  # noqa: E402
 from robot_swarm_orch.nodes.link import fleet_feed  # noqa: E402
 from robot_swarm_orch.nodes.link.relay_core import RelayCore  # noqa: E402
 from robot_swarm_orch.nodes.link.robot_proxy import RobotProxy  # noqa: E402
+from robot_swarm_orch.sim.engine.checkers.statistics import RunDigest
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario  # noqa: E402
 from robot_swarm_orch.sim.scenarios.running import Run  # noqa: E402
 from robot_swarm_orch.sim.verification.combination_trial import run_combination  # noqa: E402
@@ -108,7 +109,7 @@ def test_a_seed_replays_exactly_with_keys_loss_and_three_coordinators():
                               'network': {'loss_ratio': 0.1}, 'duration_s': 8})
     runs = [Run(scenario), Run(scenario)]
     assert all(not run.finish().violations and run.fleet.relays.users for run in runs)
-    assert runs[0].fleet.judges.digest == runs[1].fleet.judges.digest
+    assert runs[0].fleet.judges[RunDigest].digest == runs[1].fleet.judges[RunDigest].digest
 
 
 @pytest.mark.parametrize('relays, event, text', [

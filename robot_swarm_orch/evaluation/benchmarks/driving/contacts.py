@@ -32,6 +32,7 @@ from robot_swarm_orch.evaluation.benchmarks.harness import tell
 from robot_swarm_orch.evaluation.benchmarks.text import report_lines
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.sim.checkers.checks import OverlapJudge
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.hardware.base_profiles import IDEAL, PROFILES
@@ -179,7 +180,7 @@ def run_trial(job) -> Trial:
         seed, options.robots, options.robots * options.seconds, len(coordinator.voters),
         network.loss_ratio, network.delay_s_min + network.delay_s_mean, coordinator.lease_s,
         cluster.world.truth.driven_m, len(errands.reached), trouble.leader_kills,
-        trouble.robot_kills, trouble.blackouts, len(cluster.judges.overlap.violations),
+        trouble.robot_kills, trouble.blackouts, len(cluster.judges[OverlapJudge].violations),
         tuple(cluster.judges.violations()[:20]), base,
         sum(one.delays.counts.total() for one in cluster.robots.values()))
 

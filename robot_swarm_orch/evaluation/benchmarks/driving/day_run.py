@@ -11,9 +11,12 @@ from typing import Dict, List, NamedTuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.evaluation.benchmarks.harness import quiet_collector
+from robot_swarm_orch.sim.checkers.obstacle_checks import ObstacleContactChecker
+from robot_swarm_orch.sim.checkers.reservation_checks import ReservationChecker
 from robot_swarm_orch.sim.process_delays import RandomDelays
 from robot_swarm_orch.sim.scenarios import load_scenario, Scenario
-from robot_swarm_orch.sim.scenarios.day_checkers import DayCheckers
+from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
+from robot_swarm_orch.sim.scenarios.checkers.ordinary_day import OrdinaryDay
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import content_of
@@ -115,7 +118,7 @@ def _mixed_fleet(count: int, has_polygons: bool) -> Dict[str, Document]:
 def start(run: DayRun) -> Run:
     """Return a run before its first step, with a client that keeps two orders per robot open."""
     scenario = scenario_of(run)
-    trial = Run(scenario, checkers=DayCheckers)
+    trial = Run(scenario, checkers=(*CHECKERS, OrdinaryDay))
     fleet = trial.fleet
     for name, robot in fleet.robots.items() if run.late else ():
         robot.delays = RandomDelays(Random(f'late {run.seed} {name}'), run.late)
@@ -144,22 +147,23 @@ def measure(run: DayRun) -> Document:
         trial.close()
     done_s: List[float] = [changes[-1][0] for changes in fleet.history.values()
                            if changes and changes[-1][1] == OrderState.DONE]
-    delays_s, late_lanes = checkers.reopening.delays_s, checkers.reopening.violations
+    day, passes = checkers[OrdinaryDay], checkers[ReservationChecker].passes
+    delays_s, late_lanes = day.reopening.delays_s, day.reopening.violations
     return {
         'robot_seconds': round(len(fleet.robots) * fleet.now_s), 'orders': len(done_s),
         'orders_failed': fleet.finished_orders - len(done_s),
-        'passes': sum(checkers.reservation.passes.values()),
+        'passes': sum(passes.values()),
         'violations': [text for text in checkers.violations() if text not in late_lanes],
         'reopenings': len(delays_s), 'worst_reopening_s': round(max(delays_s, default=0.0), 1),
-        'worst_reaction_s': round(checkers.reopening.worst_reaction_s, 1),
-        'late_reactions': checkers.reopening.late_reactions,
-        'late_reopenings': late_lanes, 'needless_calls': checkers.calls.needless,
-        'pending_calls': list(checkers.calls.open), 'cpu_s': round(process_time() - started_s, 1),
-        'nearest_obstacle_m': round(checkers.obstacles.nearest_m, 3),
-        'obstructed_s': round(checkers.reopening.obstructed_s),
+        'worst_reaction_s': round(day.reopening.worst_reaction_s, 1),
+        'late_reactions': day.reopening.late_reactions,
+        'late_reopenings': late_lanes, 'needless_calls': day.calls.needless,
+        'pending_calls': list(day.calls.open), 'cpu_s': round(process_time() - started_s, 1),
+        'nearest_obstacle_m': round(checkers[ObstacleContactChecker].nearest_m, 3),
+        'obstructed_s': round(day.reopening.obstructed_s),
         'lost_messages': fleet.network.lost,
         'late_ticks': sum(robot.delays.counts.total() for robot in fleet.robots.values()
                           if robot.delays),
-        'passes_by_robot': checkers.reservation.passes,
+        'passes_by_robot': passes,
         'orders_by_minute': [sum(at_s <= 60.0 * minute for at_s in done_s)
                              for minute in range(1, run.minutes + 1)]}

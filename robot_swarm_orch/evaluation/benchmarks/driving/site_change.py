@@ -16,6 +16,7 @@ from typing import List, Tuple
 from robot_swarm_orch.evaluation.benchmarks.catalog import SiteBenchOptions
 from robot_swarm_orch.evaluation.benchmarks.harness import side_by_side
 from robot_swarm_orch.operations.bringup import default_site_file
+from robot_swarm_orch.sim.checkers.checks import OrderJudge
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.injection.site_edits import SiteEdits
 from robot_swarm_orch.sim.scenarios.measuring import measured_run
@@ -64,8 +65,8 @@ def measure(options: SiteBenchOptions, changes: bool) -> Document:
                    'moving_meanwhile': meanwhile}
     from_s = cluster.now_s
     run.advance(options.count_s)
-    cluster.judges.order.close({name: cluster.client.orders[name].drop
-                                for name in cluster.client.done_s})
+    cluster.judges[OrderJudge].close(
+        {name: cluster.client.orders[name].drop for name in cluster.client.done_s})
     done = cluster.client.done_between(from_s, cluster.now_s)
     return {**figures, 'orders_per_hour': 3600.0 * done / options.count_s,
             'violations': list(map(str, cluster.judges.violations()))}

@@ -24,7 +24,9 @@ from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.importer import format_of, ImportOptions, MOVINGAI, read_mapping
 from robot_swarm_orch.maps.movingai import read_map, read_scenario
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.checkers.checks import OverlapJudge
+from robot_swarm_orch.sim.engine.checkers.basic import BASIC_CHECKERS
+from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import alone, Errands
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -39,18 +41,17 @@ _SLICE_S = 1.0
 _ALLOCATION_S = 0.1
 
 
-class _Judges(Judges):
-    """The judges of any fleet, and a count of stops for want of a lease."""
+class _SafeStops(FleetChecker):
+    """Counts the stops for want of a lease."""
 
     def __init__(self, cluster):
-        super().__init__(cluster)
+        super().__init__()
         self.safe_stops = 0
         self._freed = set()  # robots that once were free to move
 
     def ticked(self, robot, inputs, outputs) -> None:
         """Look at a robot that has just ticked."""
-        super().ticked(robot, inputs, outputs)
-        safety = None if outputs is None else outputs.safety
+        safety = outputs.safety
         if safety is not None and safety.reason == Reason.LEASE:
             self.safe_stops += robot.name in self._freed
         elif safety is not None and not safety.stopped:
@@ -167,7 +168,7 @@ def _run(options, site, robot, starts, errands, tracks) -> dict:
             robot=robot, coordinator=coordinator, network=network,
             coordinator_network=NetworkOptions(), orders=False, scans=False,
             world=WorldOptions(physics=options.physics)),
-        checkers=_Judges, leader=errands.lead, placement=starts)
+        checkers=(*BASIC_CHECKERS, _SafeStops), leader=errands.lead, placement=starts)
     cluster = run.fleet
     cluster.timing_listeners.append(observe)
     longest_s, stuck, started = 0.0, set(), perf_counter()
@@ -196,12 +197,13 @@ def _run(options, site, robot, starts, errands, tracks) -> dict:
                     'physics': options.physics,
                     'python': platform.python_version(), 'machine': platform.machine()},
         'goals_per_hour': per_hour(errands.reached, options),
-        'contacts': len(cluster.judges.overlap.violations),
+        'contacts': len(cluster.judges[OverlapJudge].violations),
         'violations': violations[:20],
         'longest_wait_s': longest_s,
         'robots_stuck': len(stuck),
         'safe_stops_per_robot_hour': (
-            3600.0 * cluster.judges.safe_stops / options.robots / options.duration_s),
+            3600.0 * cluster.judges[_SafeStops].safe_stops / options.robots
+            / options.duration_s),
         'decision_s': summary(decisions),
         'leader_traffic_share': sum(decisions) / options.duration_s,
         'planner_share': cluster.measured_s.get('planner_s', 0.0) / options.duration_s,

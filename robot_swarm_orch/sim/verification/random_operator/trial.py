@@ -10,6 +10,7 @@ from time import process_time
 from typing import Collection, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
 from robot_swarm_orch.sim.checkers.liveness_checks import STALL
+from robot_swarm_orch.sim.checkers.reservation_checks import ReservationChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
 from robot_swarm_orch.sim.scenarios.attention_check import HANDS_OFF_MAX_S
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -59,7 +60,7 @@ def record(seed: int, storage: bool = False, checks_stalls: bool = False,
     operator = RandomOperator(
         Values(Random(f'operator {seed}'), fleet, client.log.state, setup['site']), client)
     events: List[Document] = list(setup.get('events', ()))
-    stored = StorageCounts(fleet, fleet.judges)
+    stored = StorageCounts(fleet)
 
     def operate() -> None:
         for event in operator.events() if round(fleet.now_s, 1) <= work_s else ():
@@ -72,7 +73,7 @@ def record(seed: int, storage: bool = False, checks_stalls: bool = False,
         words = event.text.split()
         counts[' '.join(words[:2 if words[0] in ('send', 'ask') else 1])
                + _REJECTED * bool(event.rejection)] += 1
-    counts['obstacles passed'] = sum(fleet.judges.reservation.passes.values())
+    counts['obstacles passed'] = sum(fleet.judges[ReservationChecker].passes.values())
     features = (*operator.features, *surroundings, *[STORAGE] * storage)
     return Recording({**setup, 'events': events}, result, features, dict(+counts), stored.result())
 
@@ -91,7 +92,8 @@ def run_operator_seed(seed: int, shrink_runs: int, storage: Optional[bool] = Fal
             seed, result.scenario.site.name, features, len(result.robots), counts.get('submit', 0),
             True, False, failure, result.time_s, None, False, 0.0,
             round(min(robot.battery_min for robot in result.robots), 3), 0.0,
-            round(process_time() - started_s, 2), requests=counts, storage=stored)
+            round(process_time() - started_s, 2), requests=counts, storage=stored,
+            checkers=result.checkers)
         if not failure:
             return SeedOutcome(seed_record)
         shrunk = shrink_failure(result, shrink_runs, scenario,

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The checkers of `checks: breakdowns`; they show `breakdown_checks.py` the ground truth."""
+"""Checks that a fleet whose faults never end does what is still possible."""
 
 from dataclasses import replace
 from math import dist
@@ -11,10 +11,11 @@ from robot_swarm_orch.operations.insight.why import Answer
 from robot_swarm_orch.sim.checkers.breakdown_checks import BreakdownChecker, OrderFacts
 from robot_swarm_orch.sim.checkers.feasibility import Floor, Job, Robot
 from robot_swarm_orch.sim.checkers.remaining_roadmap import Nodes
+from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
+from robot_swarm_orch.sim.engine.checkers.reservations import NodeOwners
 from robot_swarm_orch.sim.engine.participants import Observer
+from robot_swarm_orch.sim.scenarios.checkers.progress import calm_s_of, limits_of
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
-from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
-from robot_swarm_orch.sim.scenarios.liveness_checkers import calm_s_of, limits_of
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.types import Order, OrderState
@@ -25,19 +26,26 @@ _DRAIN_MIN = 0.085  # the leader would take a smaller step for consumption, and 
 _HANDLING = (OrderState.PICKING, OrderState.DROPPING, OrderState.SETTING_DOWN, OrderState.IN_DOUBT)
 
 
-class BreakdownCheckers(ScenarioCheckers, Observer):
-    """All checkers of a scenario of move and go orders whose faults never end."""
+class Breakdowns(FleetChecker, Observer):
+    """Shows `breakdown_checks.py` the ground truth of a scenario of move and go orders."""
 
+    name = 'breakdowns'
     awaits = 'every order and robot had its verdict'
+
+    @classmethod
+    def applies(cls, fleet: ScenarioFleet) -> bool:
+        """Apply on request, because it decides when the run ends and drains idle batteries."""
+        return 'breakdowns' in fleet.script.checks
 
     def __init__(self, fleet: ScenarioFleet):
         """Derive the limits from the site and the fleet."""
-        super().__init__(fleet)
+        super().__init__()
+        self._fleet, self._owners = fleet, fleet.judges[NodeOwners]
         script, limits = fleet.script, limits_of(fleet, chargers=1)
         drop_wait_s = fleet.options.coordinator.drop_wait_s
-        self.breakdown = BreakdownChecker(
+        self.breakdown = self.use(BreakdownChecker(
             replace(limits, standstill_s=limits.standstill_s + drop_wait_s), calm_s_of(fleet),
-            self._why)
+            self._why))
         self.floor = Floor(fleet.site, {})
         self.timeline: List[Tuple[float, str]] = []
         self._orders = {timed.order.order_id: timed.order for timed in script.orders}
@@ -50,15 +58,13 @@ class BreakdownCheckers(ScenarioCheckers, Observer):
 
     def moved(self, happenings: Sequence[Happening]) -> None:
         """Follow the loads."""
-        super().moved(happenings)
         self._loads.update((one.order, one) for one in happenings
                            if one.kind in ('pick_started', 'drop'))
 
     def stepped(self) -> None:
         """Feed the breakdown checker once a second."""
-        super().stepped()
-        fleet = self.cluster
-        if fleet.steps % _FEED_STEPS or not all(map(self.owner.nodes_of, fleet.robots)):
+        fleet = self._fleet
+        if fleet.steps % _FEED_STEPS or not all(map(self._owners.nodes_of, fleet.robots)):
             return
         self.floor = Floor(
             fleet.site, {name: self._robot(name) for name in fleet.robots},
@@ -75,7 +81,7 @@ class BreakdownCheckers(ScenarioCheckers, Observer):
 
     def _skip_idle_time(self, name: str) -> None:
         """Drain a standing robot until it is due to charge, instead of simulating the wait."""
-        fleet, battery = self.cluster, self.floor.robots[name].battery
+        fleet, battery = self._fleet, self.floor.robots[name].battery
         above = battery - fleet.options.coordinator.charge_below
         drained = max(above + 0.01, _DRAIN_MIN)
         if above > 0.0 and drained <= self.floor.spare_charge(name) and (
@@ -84,7 +90,7 @@ class BreakdownCheckers(ScenarioCheckers, Observer):
             self.timeline.append((fleet.now_s, f'{name} is drained to {battery - drained:.0%}'))
 
     def _note_goals(self) -> None:
-        fleet = self.cluster
+        fleet = self._fleet
         for name, node in self.floor.live.items():
             report = fleet.robots[name].report
             if report is not None and report.goal not in (-1, self._goals.get(name)):
@@ -94,13 +100,13 @@ class BreakdownCheckers(ScenarioCheckers, Observer):
                     f'{node_name(fleet.site, report.goal)}')))
 
     def _why(self, order_id: str) -> Answer:
-        self.cluster.ask_about(order_id)
-        return explain_order(self.cluster.picture(), order_id)
+        self._fleet.ask_about(order_id)
+        return explain_order(self._fleet.picture(), order_id)
 
     def _robot(self, name: str) -> Robot:
-        fleet, site, world = self.cluster, self.cluster.site, self.cluster.world
+        fleet, site, world = self._fleet, self._fleet.site, self._fleet.world
         index, config = world.index_of[name], fleet.config_of(name)
-        reserved = frozenset(self.owner.nodes_of(name))
+        reserved = frozenset(self._owners.nodes_of(name))
         path = [min(filter(site.is_point, sorted(reserved)),
                     key=lambda node: dist(site.xy[node], (world.x[index], world.y[index])))]
         for node in path:  # it may be too late to stay out of a one-way lane that it has reserved
@@ -108,7 +114,7 @@ class BreakdownCheckers(ScenarioCheckers, Observer):
                      if to in reserved and to not in path and not site.is_edge(to, node)][:1]
         is_dead = fleet.robots[name].agent is None
         if is_dead:  # nobody can withdraw its claim as the next holder of a node
-            reserved = reserved.union(self.owner.awaited_by(name))
+            reserved = reserved.union(self._owners.awaited_by(name))
         return Robot(path[-1], reserved, config.speed_mps, float(world.battery[index]),
                      3600.0 * config.battery_drive_h, is_dead, self._unload(name))
 
@@ -118,16 +124,16 @@ class BreakdownCheckers(ScenarioCheckers, Observer):
             if last.robot == robot and last.kind != 'drop':
                 order = self._orders[name]
                 return self._nodes(order.drop, *order.alternates, last.place, *(
-                    set(self.cluster.site.storage) - {one.place for one in self._loads.values()}))
+                    set(self._fleet.site.storage) - {one.place for one in self._loads.values()}))
         return None
 
     def _nodes(self, *names: str) -> Nodes:
-        site = self.cluster.site
+        site = self._fleet.site
         return frozenset(site.places[place].node for name in names
                          for place in site.place_groups.get(name, (name,)))
 
     def _facts(self, order: Order) -> OrderFacts:
-        history, last = self.cluster.history[order.order_id], self._loads.get(order.order_id)
+        history, last = self._fleet.history[order.order_id], self._loads.get(order.order_id)
         _, state, robot = history[-1] if history else (0.0, OrderState.UNKNOWN, '')
         drops = self._nodes(order.drop, *order.alternates)
         if last is not None and last.kind != 'drop':
