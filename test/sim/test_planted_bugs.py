@@ -209,8 +209,9 @@ def refused_program_speaks_on(monkeypatch):
 def series_not_gone_on_with(monkeypatch):
     next_ones = ScheduledOrders.next_ones
 
-    def forget(self):
-        return [(order, events.OrderAmended(order.order_id)) for order, _ in next_ones(self)]
+    def forget(self, now_s):
+        return [(order, events.OrderAmended(order.order_id))
+                for order, _ in next_ones(self, now_s)]
     monkeypatch.setattr(ScheduledOrders, 'next_ones', forget)
 
 
