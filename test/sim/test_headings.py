@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Headings, lane orientations and no-turn nodes: site checks, routes, driving, planted bugs."""
 
-from math import pi
+from math import cos, pi, radians, sin
 
 import pytest
 from robot_swarm_orch.config import RobotConfig
@@ -78,6 +78,29 @@ def test_a_robot_keeps_to_the_rules(rules, start):
 def test_a_robot_that_ignores_the_rules_is_caught(monkeypatch, rules, text):
     monkeypatch.setattr(PrescribedDirection, 'must_change', lambda *_: False)
     assert text in run(rules).summary()
+
+
+def fork(angle_deg, length_m, one_way):
+    """Return a run from A through a sharp fork to C: forwards to the fork, then backwards."""
+    end = [length_m * cos(radians(angle_deg)), length_m * sin(radians(angle_deg))]
+    lanes = [['a', 'b', 'oneway'], ['b', 'c', 'oneway'], ['c', 'x', 'oneway'],
+             ['x', 'a', 'oneway']] if one_way else [['a', 'b'], ['b', 'c']]
+    return run_scenario(load_scenario({
+        'site': {'nodes': {'a': [9, 0], 'b': [0, 0], 'c': end,
+                           **({'x': [12, 5]} if one_way else {})},
+                 'edges': lanes, 'places': {'A': ['station', 'a'], 'C': ['station', 'c']},
+                 'orientations': [{'along': ['a', 'b'], 'drive': 'forwards'},
+                                  {'along': ['b', 'c'], 'drive': 'backwards'}]},
+        'robots': {'r1': {'at': 'A'}}, 'duration_s': 60, 'step_s': 0.1,
+        'robot': {'backwards_mps': 1.0}, 'orders': [{'kind': 'go', 'drop': 'C'}]}))
+
+
+@pytest.mark.parametrize('shape', [(38, 4, False), (20, 7, True), (6, 15, False)])
+def test_at_a_sharp_fork_only_the_wrong_orientation_is_caught(monkeypatch, shape):
+    result = fork(*shape)
+    assert result.passed, result.summary()
+    monkeypatch.setattr(PrescribedDirection, 'must_change', lambda *_: False)
+    assert 'b -> c in the wrong orientation' in fork(*shape).summary()
 
 
 def test_a_robot_that_is_put_down_askew_at_a_no_turn_node_stays_as_it_is():

@@ -109,7 +109,8 @@ class Orientations(FleetChecker):
     def __init__(self, fleet: FleetBase):
         """Watch any fleet, because a site change can add a rule."""
         super().__init__()
-        self._fleet, self._headings = fleet, self.use(HeadingChecker(self._passes_along))
+        self._fleet = fleet
+        self._headings = self.use(HeadingChecker(self._passes_along, self._reserved))
 
     def moved(self, happenings: Sequence[Happening]) -> None:
         """Compare each yaw with the rules."""
@@ -117,6 +118,10 @@ class Orientations(FleetChecker):
         if world.site.driving:
             self.has_checked = True
             self._headings.feed(self._fleet.now_s, world.site, world, happenings)
+
+    def _reserved(self, robot: str) -> Sequence[int]:
+        agent = self._fleet.robots[robot].agent
+        return () if agent is None else (*agent.book.held, *agent.book.heir_of)
 
     def _passes_along(self, robot: str) -> Sequence[int]:
         agent = self._fleet.robots[robot].agent
