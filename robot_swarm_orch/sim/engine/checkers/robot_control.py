@@ -28,15 +28,18 @@ class Leases(FleetChecker):
         self._fleet, self.reports = fleet, SentReports()
         self.leases = self.use(LeaseJudge(self.reports, fleet.options.drift_ratio))
         self._boots: Dict[str, Tuple[int, int]] = {}  # robot -> its process and boot id
+        self._clusters: Dict[str, int] = {}  # robot -> the cluster that it obeys; 0: any
         self._exempt = {name for name in fleet.world.robots if finishes_base(fleet, name)}
 
     def ticked(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
         """Check the velocity, and note when the report was sent."""
         name, now_s = robot.name, self._fleet.now_s
         boot = robot.boots, robot.agent.book.boot_id
-        if self._boots.get(name) != boot:
-            self._boots[name] = boot
+        cluster = robot.agent.allegiance.group_id
+        # The leases and terms of one cluster mean nothing in another.
+        if self._boots.get(name) != boot or self._clusters.get(name) not in (0, cluster):
             self.leases.booted(name)
+        self._boots[name], self._clusters[name] = boot, cluster
         motion, report = outputs.motion, outputs.report
         moves = bool(motion.speed_mps or motion.yaw_rate_radps)
         self.leases.feed(now_s, name, inputs.leases, moves and name not in self._exempt)
@@ -59,8 +62,12 @@ class Commands(FleetChecker):
 
     def handled_commands(self, robot: SimRobot, inputs: Inputs, outputs: Optional[Outputs],
                          accepted: Sequence[AcceptedCommand]) -> None:
-        """Compare the journal and the answers with the commands."""
-        self._commands.feed(self._fleet.now_s, robot.name, inputs.commands, accepted,
+        """Compare the journal and the answers with the commands of the robot's own cluster."""
+        commands = inputs.commands
+        if outputs is not None:
+            own = (0, robot.agent.allegiance.group_id)
+            commands = tuple(command for command in commands if command.group_id in own)
+        self._commands.feed(self._fleet.now_s, robot.name, commands, accepted,
                             None if outputs is None else outputs.acks, self._term_of(robot.name))
 
 
