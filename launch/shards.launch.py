@@ -14,7 +14,8 @@ ARGUMENTS = {
                  'empty: robot_swarm_orch/shards in ROS_HOME (default ~/.ros)'),
 }
 # Each shard has its own.
-OF_EACH = ('site', 'site_id', 'params_file', 'metrics_port', 'rviz', 'rviz_robot', 'headless')
+OF_EACH = ('site', 'site_id', 'params_file', 'metrics_port', 'rviz', 'rviz_robot', 'headless',
+           'fleet_keys')
 
 
 def plan(given):

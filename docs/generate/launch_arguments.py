@@ -31,7 +31,7 @@ PURPOSES = {
 }
 # The ROS wheels lack these, so the launch files run against stand-ins.
 LAUNCH_MODULES = ('ament_index_python.packages', 'launch', 'launch.actions',
-                  'launch.substitutions', 'launch_ros.actions',
+                  'launch.substitutions', 'launch.utilities', 'launch_ros.actions',
                   'launch_ros.parameter_descriptions')
 Arguments = Dict[str, List[str]]  # name: [default, description]
 

@@ -10,6 +10,7 @@ the same processes.
 import asyncio
 import atexit
 from functools import partial
+import inspect
 import os
 from pathlib import Path
 import shutil
@@ -19,16 +20,19 @@ import time
 from typing import Any, Callable, Dict, Iterable, List, Optional, Set, Tuple
 
 from ament_index_python.packages import get_package_prefix, PackageNotFoundError
-from launch import Action, LaunchDescription
+from launch import Action, LaunchContext, LaunchDescription, LaunchDescriptionEntity
 from launch.actions import (
-    DeclareLaunchArgument, GroupAction, LogInfo, OpaqueFunction, PopLaunchConfigurations,
-    PushLaunchConfigurations, SetEnvironmentVariable, Shutdown, TimerAction)
+    DeclareLaunchArgument, GroupAction, IncludeLaunchDescription, LogInfo, OpaqueFunction,
+    PopLaunchConfigurations, PushLaunchConfigurations, SetEnvironmentVariable, Shutdown,
+    TimerAction)
 from launch.substitutions import LaunchConfiguration
+from launch.utilities import normalize_to_list_of_substitutions, perform_substitutions
 from launch_ros.actions import Node, PushRosNamespace
 from launch_ros.parameter_descriptions import Parameter
 from robot_swarm_orch.about import resolve_files, resolve_pages
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.nodes.launch_arguments import UndeclaredArguments
 from robot_swarm_orch.nodes.launch_checks import (
     client_arguments, judge, robot_hint, uses_relays, values_of, watchdog_of)
 from robot_swarm_orch.nodes.launch_inputs import check_inputs
@@ -54,6 +58,8 @@ COMMON: Dict[str, Tuple[str, str]] = {
                 'file'),
     'params_file': ('', 'parameter file for all launched nodes, one section per node; launch '
                     'arguments with non-default values override it; empty: none'),
+    'fleet_keys': ('', 'directory with the keys for message authentication, see '
+                   'docs/how_to/authentication.md; empty: from params_file, else none'),
     'use_sim_time': ('false', 'take ROS time from /clock; does not affect leases or consensus'),
     'log_level': ('info', f'log level of all nodes: {", ".join(LOG_LEVELS)}'),
     'log_format': ('',
@@ -140,21 +146,43 @@ def described(arguments: Dict[str, Tuple[str, str]],
             parameter for parameter, name in ARGUMENT_OF.items()
             if name in every and given[name] == every[name][0])
         given['inherits'] = bool(context.launch_configurations.get('global_params'))
+        undeclared = UndeclaredArguments(every, ARGUMENT_OF)
         try:
+            undeclared.reject(passed_to(description, context))
             plans = plan_of(given)
-            last = more(given) if more else []
+            last = [*(more(given) if more else ()), *(
+                LogInfo(msg=text) for text in undeclared.warnings(context.launch_configurations))]
             return actions((plans,) if isinstance(plans, FleetPlan) else plans, given) + last
         except ConfigError as error:
             error.args = (resolve_pages(str(error)),)  # launch prints it
             raise
 
     # An include has no scope of its own: our defaults must not become those of the next file.
-    return LaunchDescription([
+    description = LaunchDescription([
         PushLaunchConfigurations(),
         *(DeclareLaunchArgument(name, default_value=default, description=resolve_files(text))
           for name, (default, text) in every.items()),
         OpaqueFunction(function=started),
         PopLaunchConfigurations()])
+    return description
+
+
+def passed_to(description: LaunchDescription, context: LaunchContext) -> List[str]:
+    """
+    Return the names of the arguments that the command line or an include gives to a description.
+
+    The context mixes them with those of all including files, and launch has no API to tell them
+    apart. It visits entities recursively, though, so the call stack has the including action.
+    """
+    visited = [entity for frame in inspect.stack(0) if isinstance(
+        entity := frame.frame.f_locals.get('entity'), LaunchDescriptionEntity)]
+    if description not in visited[:-1]:
+        return []
+    parent = visited[visited.index(description) + 1]
+    if not isinstance(parent, IncludeLaunchDescription):
+        return []
+    return [perform_substitutions(context, normalize_to_list_of_substitutions(name))
+            for name, _ in parent.launch_arguments]
 
 
 def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]:
@@ -349,6 +377,7 @@ def common_of(given: Dict[str, str]) -> dict:
             'use_sim_time': truth_of(given, 'use_sim_time'), 'viz': truth_of(given, 'rviz'),
             'viz_parameters': {'shown_robot': given['rviz_robot']} if given['rviz_robot'] else {},
             'viz_files': files_of(given, 'params_file'), 'log_format': given['log_format'],
+            'fleet_keys': folder_of(given, 'fleet_keys'),
             'metrics_port': count_of(given, 'metrics_port', 0), 'yielding': given['yielding'],
             'action': 'action' in given and truth_of(given, 'action')}
 
@@ -461,6 +490,11 @@ def file_of(given: Dict[str, str], name: str) -> str:
     path = os.path.abspath(os.path.expanduser(given[name]))
     check(os.path.isfile(path), f'{name}:={given[name]}: there is no such file')
     return path
+
+
+def folder_of(given: Dict[str, str], name: str) -> str:
+    """Return the absolute path of the folder that an argument names, '' if it is empty."""
+    return os.path.abspath(os.path.expanduser(given[name])) if given.get(name) else ''
 
 
 def remappings_of(given: Dict[str, str], names: Iterable[str] = ('/tf', '/tf_static')) -> tuple:

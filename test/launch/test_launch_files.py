@@ -287,6 +287,16 @@ def test_the_profile_for_one_host_is_set_for_all_processes():
 
 
 @pytest.mark.tier('commit')
+def test_fleet_keys_reach_every_node_and_must_exist(monkeypatch, tmp_path):
+    with pytest.raises(ConfigError, match='fleet_keys .*missing: there is no such folder'):
+        started('robot.launch.py', robot_id='r1', fleet_keys=str(tmp_path / 'missing'))
+    specs = []
+    monkeypatch.setattr(launch_actions, 'judge', lambda some, check_more: specs.extend(some))
+    started('fleet.launch.py', gateway='true', fleet_keys=str(tmp_path))
+    assert {spec.firm['fleet_keys'] for spec in specs} == {str(tmp_path)}
+
+
+@pytest.mark.tier('commit')
 def test_a_relay_starts_only_when_asked_for():
     assert 'relay_node' not in executables(started('coordinator.launch.py'))
     assert 'relay_node' in executables(started('coordinator.launch.py', relay='true'))

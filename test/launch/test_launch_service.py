@@ -103,6 +103,7 @@ def test_a_respawned_node_has_the_same_command_line_and_environment(launch, tmp_
 @pytest.mark.parametrize('name, arguments, reason', [
     ('gazebo.launch.py', (), "needs Gazebo's command gz"),
     ('gazebo.launch.py', ('gui:=false',), 'SWARM_GAZEBO_PYTHON'),
+    ('robot.launch.py', ('robot_id:=r1', 'fleet_key:=keys'), "did you mean 'fleet_keys'"),
     ('vda5050.launch.py', (), 'vehicles_file is missing'),
     ('device.launch.py', (f'doors_file:={__file__}',), 'device table')])
 def test_an_error_starts_no_process(launch, tmp_path, name, arguments, reason):
