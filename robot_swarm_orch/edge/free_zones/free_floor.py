@@ -21,7 +21,7 @@ from typing import Optional
 import numpy as np
 
 from robot_swarm_orch.config import LAPSE_S, RobotConfig, STILL_MPS
-from robot_swarm_orch.domain.kinematics import stop_distance_m, wrap_rad
+from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.edge.free_zones.avoidance import Avoider, toward
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
@@ -177,7 +177,10 @@ class FreeFloor:
         x, y = seen.pose.x_m, seen.pose.y_m
         if len(nodes) > 1 and nodes[1] in held and nodes[1] in zone.doors:
             door, before = nodes[1], zone.on_lane(nodes[1], *zone.entries[nodes[1]], _BEFORE_M)
-            if zone.lane_m(door, x, y, _BEFORE_M + _ON_LANE_M) <= _ON_LANE_M:
+            # A jump of the pose must not send a robot that is on the lane back to its start.
+            within_m = _ON_LANE_M + max(0.0, min(
+                seen.pose_error_m, self._config.position_error_m - seen.pose_error_m - _ON_LANE_M))
+            if zone.lane_m(door, x, y, _BEFORE_M + _ON_LANE_M) <= within_m:
                 return FreeBase(False, zone.on_lane(door, x, y, -_AHEAD_M), True)
             return FreeBase(False, before)
         if self._at_home:
@@ -288,7 +291,9 @@ class FreeFloor:
     def _along(self, wish, body, config):
         """Return the motion that follows a lane: straight ahead, or turning on the spot."""
         error = wrap_rad(atan2(wish[1], wish[0]) - body.pose.yaw_rad)
-        most = min(config.yaw_rate_radps, 0.5 * abs(error) / config.tick_s)
+        most = min(config.yaw_rate_radps, 0.5 * abs(error) / config.tick_s,
+                   stoppable_speed_mps(abs(error), config.actuation_delay_s + config.tick_s,
+                                       config.yaw_acceleration_radps2))
         rate = most if error > 0.0 else -most
         return Motion(hypot(*wish) if abs(error) < _FACES_RAD else 0.0, rate)
 
