@@ -25,6 +25,7 @@ class AckCode(Enum):
     STALE_TERM = 'stale_term'
     WRONG_BOOT = 'wrong_boot'
     BUSY = 'busy'
+    HELD = 'held back by a stop or pause'  # the action never began, and may be sent anew
 
 
 ASKS_AGAIN = frozenset((AckCode.EXPIRED, AckCode.STALE_TERM, AckCode.WRONG_BOOT, AckCode.BUSY))

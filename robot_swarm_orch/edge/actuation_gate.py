@@ -29,6 +29,10 @@ from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.types import LoadAction, LoadRequest, LoadStatus, Pose, STANDSTILL
 
 _REPEAT_S = 0.5
+# A device that cannot pause never confirms. After a restart it would not know the action's id, and
+# might take PAUSE for a new action, so that is not repeated for long.
+_PAUSES_MAX = 4
+_CANCEL_WAIT_S = 10.0  # for a device to end an action whose robot was moved
 _TURNED_RAD = 0.2  # a robot that has turned further no longer faces its place
 
 
@@ -51,7 +55,8 @@ class ActuationGate:
         self._tolerance_m, self._dead_band = config.position_error_m, dead_band
         self._held: Optional[Tuple[str, Pose]] = None  # an interrupted action, and where
         self._sent: Optional[LoadRequest] = None       # the gate's own last request
-        self._sent_s = -inf
+        self._sent_s, self._pauses = -inf, 0           # PAUSEs that it has not confirmed
+        self._canceled: Tuple[str, float] = ('', inf)  # an action whose robot was moved, and when
 
     def update(self, conditions: Conditions) -> None:
         """Set the conditions of this tick."""
@@ -62,6 +67,11 @@ class ActuationGate:
         """Return whether an action may begin or resume."""
         now = self.conditions
         return now.is_automatic and now.has_lease and not (now.is_stopped or now.is_paused)
+
+    def has_abandoned(self, action_id: str, now_s: float) -> bool:
+        """Return whether an action was canceled here so long ago that it should have ended."""
+        canceled_id, since_s = self._canceled
+        return action_id == canceled_id and now_s - since_s >= _CANCEL_WAIT_S
 
     def apply(self, inputs: Inputs, outputs: Outputs, is_waiting: bool,
               is_charging: bool) -> Outputs:
@@ -89,13 +99,13 @@ class ActuationGate:
         if not self.is_open:
             self._hold(inputs, request.action_id)
             return None
-        if self._was_moved(inputs, request.action_id):
+        if self._must_cancel(inputs, request.action_id):
             return replace(request, action=LoadAction.CANCEL)
         return request
 
     def _pause_or_resume(self, inputs: Inputs) -> Optional[LoadRequest]:
         """
-        Return what the device's action has to be told, and repeat it until the state agrees.
+        Return what the device's action has to be told, and repeat it while the state disagrees.
 
         It names an action that the device has reported, so a device that cannot pause takes it
         for a repeated request and ignores it.
@@ -107,18 +117,28 @@ class ActuationGate:
         action_id, is_paused = reading.action_id, reading.status == LoadStatus.PAUSED
         if self.conditions.is_stopped or self.conditions.pauses_action:
             self._hold(inputs, action_id)
-            request = LoadRequest(action_id, LoadAction.PAUSE)
-            # The state may be older than a RESUME, so PAUSE is sent once in any case.
-            is_confirmed = is_paused and request == self._sent
-            return None if is_confirmed else self._when_due(inputs.now_s, request)
+            return self._pause(inputs.now_s, action_id, is_paused)
+        self._pauses = 0
         if not is_paused:
             self._held = None
             return None
         self._hold(inputs, action_id)
         if not self.is_open:
             return None
-        action = LoadAction.CANCEL if self._was_moved(inputs, action_id) else LoadAction.RESUME
+        action = LoadAction.CANCEL if self._must_cancel(inputs, action_id) else LoadAction.RESUME
         return self._when_due(inputs.now_s, LoadRequest(action_id, action))
+
+    def _pause(self, now_s: float, action_id: str, is_paused: bool) -> Optional[LoadRequest]:
+        """Return PAUSE if it is due. The state may be older than a RESUME, so it is sent once."""
+        request = LoadRequest(action_id, LoadAction.PAUSE)
+        is_repeat = request == self._sent
+        if is_paused or not is_repeat:
+            self._pauses = 0
+        if is_repeat and is_paused or self._pauses >= _PAUSES_MAX:
+            return None
+        due = self._when_due(now_s, request)
+        self._pauses += due is not None
+        return due
 
     def _when_due(self, now_s: float, request: LoadRequest) -> Optional[LoadRequest]:
         """Return a request if it is new, or if it is time to repeat it."""
@@ -131,6 +151,12 @@ class ActuationGate:
         """Note where the robot was when an action was interrupted."""
         if inputs.odometry is not None and (self._held is None or self._held[0] != action_id):
             self._held = action_id, inputs.odometry.pose
+
+    def _must_cancel(self, inputs: Inputs, action_id: str) -> bool:
+        """Return whether an action must not go on, because its robot was moved meanwhile."""
+        if self._canceled[0] != action_id and self._was_moved(inputs, action_id):
+            self._canceled = action_id, inputs.now_s
+        return self._canceled[0] == action_id
 
     def _was_moved(self, inputs: Inputs, action_id: str) -> bool:
         """Return whether the robot has left the pose at which an action was interrupted."""

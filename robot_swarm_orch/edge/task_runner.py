@@ -22,8 +22,9 @@ Commands and the payload device: what the robot does for the coordinators, each 
 -   A device that has not spoken since the boot is never asked: the command must come again for a
     while, then it has failed, and nothing was started.
 -   At a place with a dock, PICK, DROP and CHARGE start once the robot has docked (`docking/`).
--   An action starts only while the actuation gate is open. Until then it waits, and nothing but
-    its acceptance is in the journal.
+-   An action that arrives at a closed actuation gate is never started. It is rejected when the
+    gate opens, so that the coordinators check alarms and conveyors before they send it anew.
+-   An action that the gate has canceled, and that the device does not end, is IN_DOUBT.
 -   A newer command ends the doubt: the coordinators send none before a person has settled it.
 -   CANCEL ends a GO or PARK. For an action at work it asks the device to stop; it must come again.
 """
@@ -31,9 +32,10 @@ Commands and the payload device: what the robot does for the coordinators, each 
 from contextlib import suppress
 from enum import Enum
 from math import isnan
-from typing import Callable, Optional
+from typing import Callable, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.ack_reasons import AckCode
 from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD, Finding, reason_of_pick
 from robot_swarm_orch.domain.work_history import PAGE
 from robot_swarm_orch.edge.history_report import HistoryReport
@@ -76,7 +78,7 @@ class Event(Enum):
 TABLE = {
     Phase.IDLE: {Event.DRIVE: Phase.DRIVING, Event.WORK: Phase.WORKING,
                  Event.DOCK: Phase.DOCKING, Event.WAIT: Phase.WAITING},
-    Phase.WAITING: {Event.WORK: Phase.WORKING, Event.END: Phase.IDLE},
+    Phase.WAITING: {Event.END: Phase.IDLE},
     Phase.DOCKING: {Event.WORK: Phase.WORKING, Event.END: Phase.IDLE},
     Phase.DRIVING: {Event.ARRIVE: Phase.IDLE, Event.FORGET: Phase.IDLE},
     Phase.WORKING: {Event.END: Phase.IDLE, Event.LOSE: Phase.SETTLING,
@@ -115,7 +117,8 @@ class TaskRunner:
     """Carries out one robot's commands, one at a time."""
 
     _history: Optional[HistoryReport] = None  # from the first change of the group on
-    may_start = True  # whether the actuation gate is open; the agent sets it in each tick
+    # Set by the agent in each tick: the actuation gate is open; it has given up the action.
+    may_start, is_abandoned = True, False
 
     def __init__(self, robot: str, config: RobotConfig, journal: Journal, clock: LeaseClock,
                  boot_id: int):
@@ -189,6 +192,11 @@ class TaskRunner:
         return self.phase == Phase.WORKING and self._cancelling
 
     @property
+    def action_id(self) -> str:
+        """Return the id of the action that was started last, '' if there is none."""
+        return '' if self._state.started is None else self._state.started.action_id
+
+    @property
     def is_charging(self) -> bool:
         """Return whether the action that was started last is to charge."""
         started = self._state.started
@@ -228,8 +236,10 @@ class TaskRunner:
         with suppress(StorageError):  # the command stays open, and the next step tries again
             if self.phase == Phase.DRIVING:
                 ended = self._end(Event.ARRIVE, Outcome.DONE)
-            elif self.phase in (Phase.DOCKING, Phase.WAITING):
-                ended = self._await_start(standing_at)
+            elif self.phase == Phase.WAITING:
+                ended = self._await_gate()
+            elif self.phase == Phase.DOCKING:
+                ended = self._await_docking(standing_at)
             elif self.phase == Phase.WORKING:
                 ended = self._work(now_s, reading)
             elif self.phase == Phase.SETTLING:
@@ -330,9 +340,11 @@ class TaskRunner:
             return self._finish(Outcome.DONE)
         if standing_at != command.node:
             return self._finish(Outcome.REJECTED, 'not_there')
-        must_dock = command.kind in _DOCKED and self.docks_at(command.place)
-        if must_dock or not self.may_start:
-            self.phase = next_phase(self.phase, Event.DOCK if must_dock else Event.WAIT)
+        if not self.may_start:
+            self.phase = next_phase(self.phase, Event.WAIT)
+            self._cancelling = False
+        elif command.kind in _DOCKED and self.docks_at(command.place):
+            self.phase = next_phase(self.phase, Event.DOCK)
             self._cancelling, self.dock_failure = False, ''
         else:
             self._start(command)
@@ -345,8 +357,16 @@ class TaskRunner:
         self._named = self._cancelling = False
         self._asked_s = self._asking = None
 
-    def _await_start(self, standing_at):
-        """Start the action once the robot has docked and may; return its end if it cannot."""
+    def _await_gate(self) -> Optional[Tuple[Outcome, str]]:
+        """Give a held action back to the coordinators once the actuation gate opens."""
+        if self._cancelling:
+            return self._end(Event.END, Outcome.FAILED, 'cancelled')
+        if self.may_start:
+            return self._end(Event.END, Outcome.REJECTED, AckCode.HELD.value)
+        return None
+
+    def _await_docking(self, standing_at):
+        """Start the action once the robot has docked; return (outcome, reason) if it cannot."""
         command = self._command
         if self._cancelling:
             return self._end(Event.END, Outcome.FAILED, 'cancelled')
@@ -355,8 +375,7 @@ class TaskRunner:
         if self.dock_failure:
             return self._end(Event.END, Outcome.FAILED, f'docking at {command.place} failed '
                              f'({self.dock_failure[:80]}): check the dock')
-        is_ready = self.is_docked or self.phase == Phase.WAITING
-        if is_ready and self.may_start and standing_at == command.node:
+        if self.is_docked and self.may_start and standing_at == command.node:
             self._start(command)
         return None
 
@@ -365,6 +384,10 @@ class TaskRunner:
         if self._cancelling and not self._named and self._asked_s is None:
             # It was never asked for the action, so it would never answer the cancellation.
             return self._end(Event.END, Outcome.FAILED, 'cancelled')
+        if self.is_abandoned:
+            if self._state.started.action not in _ONCE:
+                return self._end(Event.END, Outcome.FAILED, 'cancelled')
+            return self._end(Event.DOUBT, Outcome.IN_DOUBT, 'load_unknown')
         if reading is None:
             return None
         if reading.action_id != self._state.started.action_id:

@@ -8,6 +8,7 @@ from edge_rig import joined_rig, line_site
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.types import (
     CommandKind, EmergencyStop, FleetView, LoadAction, LoadReading, LoadStatus, Outcome)
 
@@ -55,39 +56,42 @@ def report(rig, status):
     rig.load = replace(rig.load, status=status)
 
 
+def is_rejected(rig, **inputs):
+    """Return whether the open command is rejected now, without anything sent to the device."""
+    return run(rig, 3, **inputs) == [] and rig.acks[-1].outcome == Outcome.REJECTED
+
+
 @pytest.mark.parametrize('kind', ACTIONS)
-def test_an_action_that_arrives_with_a_stop_begins_after_the_release(rig, kind):
+def test_an_action_that_arrives_with_a_stop_has_to_be_sent_anew_after_the_release(rig, kind):
     stop(rig)
     rig.send(kind, 0)
     assert run(rig) == [] and rig.acks[-1].outcome == Outcome.ACCEPTED
     release(rig)
+    assert is_rejected(rig)
+    rig.send(kind, 0)
     assert [action.name for action in run(rig, 1)] == [kind.name]
 
 
-@pytest.mark.parametrize('who', ['*', 'r1'])
-def test_an_action_waits_for_the_end_of_a_pause(rig, who):
+@pytest.mark.parametrize('paused', ['*', 'r1', 'n0 - n2'])
+def test_no_action_begins_during_a_pause(rig, paused):
     rig.send(CommandKind.PICK, 0)
-    assert run(rig, 1, view=view(rig, who)) + run(rig) == []
-    assert run(rig, 1, view=view(rig, 'r2')) == [LoadAction.PICK]
+    assert run(rig, 1, view=view(rig, paused)) == [] and not is_rejected(rig)
+    assert is_rejected(rig, view=view(rig, 'r2', 'n1 - n2'))
 
 
 @pytest.mark.parametrize('inputs', [{'active': False}, {'rival': 'another node drives'}])
-def test_an_action_waits_while_the_edge_node_is_not_in_control(rig, inputs):
+def test_no_action_begins_while_the_edge_node_is_not_in_control(rig, inputs):
     rig.send(CommandKind.PICK, 0)
-    assert run(rig, **inputs) == []
-    assert run(rig, 1) == [LoadAction.PICK]
+    assert run(rig, **inputs) == [] and is_rejected(rig)
 
 
-def test_a_waiting_action_needs_a_lease_and_automatic_mode(rig):
-    stop(rig)
-    rig.send(CommandKind.PICK, 0)
+@pytest.mark.parametrize('finish_base', [False, True])
+def test_no_action_begins_without_a_lease(finish_base):
+    rig = joined_rig(line_site(3), RobotConfig(scan_required=False, finish_base=finish_base))
     rig.leading = False
-    run(rig, 20)
-    release(rig)
-    assert run(rig) == []
-    rig.leading = True
-    assert run(rig, manual=True) == []
-    assert run(rig, 3) == [LoadAction.PICK]
+    run(rig, 15)
+    rig.send(CommandKind.PICK, 0)
+    assert run(rig) == [] and rig.acks[-1].outcome == Outcome.ACCEPTED
 
 
 def test_a_restart_under_a_stop_leaves_no_doubt_about_a_waiting_action(rig):
@@ -164,6 +168,27 @@ def test_a_paused_action_is_canceled_if_the_robot_was_moved(rig, axis, by):
     assert set(run(rig)) == {LoadAction.CANCEL}
 
 
+@pytest.mark.parametrize('status', [LoadStatus.PAUSED, LoadStatus.IDLE])
+def test_an_action_that_does_not_end_after_its_robot_was_moved_is_in_doubt(rig, status):
+    pick = rig.send(CommandKind.PICK, 0)
+    run(rig, 1)
+    if status == LoadStatus.PAUSED:
+        rig.load = LoadReading(pick.command_id, status, False, 0.0)
+    stop(rig)
+    run(rig)
+    rig.base.yaw = 0.5
+    run(rig)
+    release(rig)
+    assert set(run(rig, 110)) == {LoadAction.CANCEL}
+    assert rig.acks[-1].outcome == Outcome.IN_DOUBT
+
+
+def test_a_device_that_cannot_pause_is_asked_for_two_seconds_only(rig):
+    start(rig)
+    stop(rig)
+    assert run(rig, 20) == [LoadAction.PAUSE] * 4 and run(rig, 20) == []
+
+
 def test_charging_goes_on_under_a_stop(rig):
     start(rig, CommandKind.CHARGE)
     stop(rig)
@@ -173,6 +198,26 @@ def test_charging_goes_on_under_a_stop(rig):
 def test_an_operators_pause_lets_a_running_action_finish(rig):
     start(rig)
     assert run(rig, view=view(rig, '*')) == []
+
+
+@pytest.mark.tier('commit')
+def test_a_pick_that_a_stop_has_held_back_does_not_begin_during_an_alarm():
+    def first_pick_s(*events):
+        run = Run(load_scenario({
+            'site': {'nodes': {'a': [0, 0], 'b': [3, 0]}, 'edges': [['a', 'b']],
+                     'places': {'in': ['station', 'b'], 'out': ['station', 'a']}},
+            'robots': {'r1': {'at': 'out'}}, 'step_s': 0.1, 'duration_s': 60,
+            'events': list(events), 'orders': [{'kind': 'move', 'pick': 'in', 'drop': 'out'}]}))
+        while run.fleet.world.load(0).status == LoadStatus.IDLE and run.fleet.now_s < 50.0:
+            run.step()
+        leader = run.fleet.replicas[run.fleet.leader()]
+        assert [order.attempts for order in leader.state.live.values()] == [0]
+        return run.fleet.now_s
+    usual_s = first_pick_s()
+    for before_s in (0.2, 0.3):
+        assert usual_s + 10.0 < first_pick_s(
+            {'at_s': round(usual_s - before_s, 1), 'for_s': 4, 'stop': 'fleet'},
+            {'at_s': usual_s + 2.0, 'for_s': 8, 'alarm': 'smoke'}) < usual_s + 20.0
 
 
 @pytest.mark.tier('commit')

@@ -9,6 +9,7 @@ from edge_rig import joined_rig
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.ack_reasons import AckCode
 from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
 from robot_swarm_orch.edge.ports import DockingServerState
 from robot_swarm_orch.site import load_site
@@ -86,6 +87,8 @@ class Visit:
             elif request is not None:
                 assert self.server.off_m(self.dock) < 0.1
                 rig.load = LoadReading(request.action_id, LoadStatus.DONE, True)
+            if any(ack.reason == AckCode.HELD.value for ack in rig.outputs.acks):
+                rig.send(CommandKind.PICK, 1, place='shelf', order_id='o')  # as a leader does
             if not self.has_picked and Outcome.DONE in [ack.outcome for ack in rig.acks]:
                 self.has_picked = True
                 rig.send(CommandKind.GO, 0)

@@ -37,6 +37,7 @@ class Forks:
 
     def stop(self):
         self.stops += 1
+        return True
 
     def hold(self):
         self.is_held = True

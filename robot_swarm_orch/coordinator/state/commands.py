@@ -16,6 +16,7 @@ from typing import Optional, Tuple
 from robot_swarm_orch.coordinator.state import load_moves, saga
 from robot_swarm_orch.coordinator.state.records import OpenCommand
 from robot_swarm_orch.coordinator.state.saga import Event, State
+from robot_swarm_orch.domain.ack_reasons import AckCode
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
 
@@ -160,10 +161,12 @@ def answer(state, event, effects) -> str:
     command, record.open = record.open, None
     means = saga.answer_event(command.kind, event.outcome, event.reason.code)
     failed = means != Event.STEP_DONE
-    effects.closed.append((event.robot, failed))
+    # A stop is no fault of the order or the robot. Coordinators before 0.5.0 count it as one.
+    was_held = event.reason.code is AckCode.HELD and state.binds_sequences
+    effects.closed.append((event.robot, failed and not was_held))
     order = None if outdated else state.live.get(command.order_id)
     if order is not None:
-        means = _count_failure(order, means)
+        means = means if was_held else _count_failure(order, means)
         found = command.kind in (CommandKind.ACT, CommandKind.REPEATABLE_ACT)
         reason = event.reason.for_order() if failed or found else ''
         if state.ledger.is_open:

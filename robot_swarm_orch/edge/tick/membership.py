@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot's place in the fleet: the coordinators' messages, joining, and the operating mode."""
 
-from typing import Optional, Tuple
+from functools import lru_cache
+from typing import FrozenSet, Optional, Tuple
 
 from robot_swarm_orch.edge.actuation_gate import Conditions
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
@@ -13,6 +14,8 @@ from robot_swarm_orch.edge.routes.vehicle_delays import vehicle_delays
 from robot_swarm_orch.edge.tick.passing import interrupted_pass, resume
 from robot_swarm_orch.edge.tick.state import AgentState
 from robot_swarm_orch.errors import InvariantError
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Ack, Grant, GrantStatus, Mode, Nodes, Odometry
 
 
@@ -74,16 +77,23 @@ def update_gate(agent: AgentState, inputs: Inputs) -> None:
                     and not (agent.is_taken_over or inputs.rival or inputs.is_hushed))
     agent.gate.update(Conditions(
         is_stopped=bool(agent.latch.by), is_automatic=is_automatic,
-        has_lease=inputs.now_s < agent.clock.until_s or agent.config.finish_base,
-        is_paused=_is_paused(agent)))
+        has_lease=inputs.now_s < agent.clock.until_s, is_paused=_is_paused(agent)))
     agent.runner.may_start = agent.gate.is_open
+    agent.runner.is_abandoned = agent.gate.has_abandoned(agent.runner.action_id, inputs.now_s)
 
 
 def _is_paused(agent: AgentState) -> bool:
     """Return whether the fleet, the robot or the area in which it stands is paused."""
-    paused, node = agent.paused, agent.where.standing_at
-    return bool(paused) and ('*' in paused or agent.robot in paused or any(
-        area.name in paused and node in area.nodes for area in agent.site.areas))
+    paused = agent.paused
+    return bool(paused) and ('*' in paused or agent.robot in paused
+                             or agent.where.standing_at in _nodes_in(paused, agent.site))
+
+
+@lru_cache(maxsize=4)
+def _nodes_in(names: Tuple[str, ...], site: Site) -> FrozenSet[int]:
+    """Return the nodes of the areas, floors and aisles among some names."""
+    parts = (part_named(name, site) for name in names)
+    return frozenset(node for part in parts if part is not None for node in part.nodes)
 
 
 def receive_commands(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:

@@ -10,7 +10,6 @@ from robot_swarm_orch.network.client.waiting import is_waiting
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.result import Sample
-from robot_swarm_orch.types import LoadStatus
 
 _SAMPLES_MAX = 4000
 
@@ -51,7 +50,7 @@ class Recorder:
             return 'offline'
         if world.battery[index] > self._battery[index]:
             return 'charging'
-        if world.load(index).status == LoadStatus.RUNNING:
+        if world.load(index).status.is_active:
             return 'working'
         return 'waiting' if report is not None and (
             is_waiting(report) or report.order_id) else 'idle'
