@@ -64,6 +64,20 @@ def test_an_order_is_listed_whose_robot_queues_behind_one_that_waits_for_a_confi
 
 
 @pytest.mark.tier('commit')
+@pytest.mark.parametrize('named', [{}, {'drop': 'plug'}])
+def test_an_order_is_listed_whose_charger_a_paused_robot_stands_on(named):
+    site = {**BURIED['site'], 'deep_lanes': {},
+            'places': {'dock': ['station', 'd'], 'plug': ['charger', 'l2']}}
+    run = Run(load_scenario({
+        'site': site, 'robots': {'r1': {'at': 'plug'}, 'r2': {'at': 'dock'}}, 'step_s': 0.1,
+        'orders': [{'order_id': 'fill', 'kind': 'charge', 'robot': 'r2', 'at_s': 2, **named}],
+        'events': [{'at_s': 1, 'pause': 'r1'}]}))
+    run.advance(16)
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'fill' in row.orders]
+    assert 'r1 is paused' in row.text
+
+
+@pytest.mark.tier('commit')
 def test_an_alarm_lists_an_order_that_is_held_for_one_which_has_ended():
     """No order is looked at again during an alarm, so its reason stays."""
     site = {**BURIED['site'], 'deep_lanes': {}}

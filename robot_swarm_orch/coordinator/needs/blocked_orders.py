@@ -24,6 +24,7 @@ PATIENCE_MS = 10_000
 
 _OCCUPIED = OrderReason.PLACE_HOLDS_LOAD, OrderReason.PLACE_OCCUPIED
 _FAILED = OrderReason.DROP_FAILED_FOR, OrderReason.DROP_FAILED, OrderReason.DRIVE_FAILED
+_CHARGERS_TAKEN = OrderReason.NO_CHARGER, OrderReason.CHARGER_IN_USE
 _BATTERY = Bar.CHARGING, Bar.LOW_BATTERY
 _CIRCLE = 'circular_wait'
 
@@ -136,7 +137,9 @@ class BlockedOrders:
         other = self._remover(order, cause) if cause else self._awaited_by(order, reason)
         if not (cause or other) and reason.part(OrderReason.PLACE_NAMED):
             cause = reason.args.get('why', reason)  # it is the only order that names the place
-        if other:
+        if not (cause or other) and reason.part(*_CHARGERS_TAKEN) and self._has_waited(order):
+            self._look_at_chargers(order)
+        elif other:
             self._awaited[name] = Entry(name, other, reason if self._has_waited(order) else '')
         elif cause and cause.code is not OrderReason.SCHEDULE_PAUSED and self._has_waited(order):
             place = place_in(cause)
@@ -147,6 +150,22 @@ class BlockedOrders:
                 name, cause_key(cause), cause, order.held_ms, place,
                 cause.args['robot'] if cause.code in NEEDS_RECOVERY else '', is_drop,
                 in_front=self._in_front_of(place) if cause.code is OrderReason.BURIED else '')
+
+    def _look_at_chargers(self, order: OrderRecord) -> None:
+        """Note an order whose chargers are all held by robots that stay until a person acts."""
+        site, keeper, drop = self._view.site, self._state.keeper, order.place('drop')
+        chargers = [drop] if drop in site.chargers else site.chargers
+        owners = (keeper.owner.get(site.places[name].node) for name in chargers)
+        entries = [self._entry_of_held(keeper.names[one]) for one in owners if one is not None]
+        if entries and entries[0] and all(entries):
+            self._entries[order.order_id] = entries[0]._replace(order_id=order.order_id)
+
+    def _entry_of_held(self, robot: str) -> Optional[Entry]:
+        """Return the entry of an order that waits for a robot, if that waits for a person."""
+        bar = Bar.ALARM if self._state.alarms.holds(robot) else self._view.why_not_begin(robot)
+        if bar in BY_OPERATOR and robot not in self._stuck_robots:
+            return Entry('', bar.name, bar(who=robot, count=1), robot=robot)
+        return _waiting_for(robot) if robot in self._stuck_robots or _needs_person(bar) else None
 
     def _awaited_by(self, order: OrderRecord, reason: Reason) -> str:
         """Return the order that a reason names, or that uses the place or load that it names."""
