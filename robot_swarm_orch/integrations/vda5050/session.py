@@ -101,8 +101,11 @@ class Session:
             if not self._is_rejection_passing or order.stops[-1].corridor_m is not None:
                 self.fallbacks.concede(order.rejection, order.stops[order.first:],
                                        self.tracker.sheet)
+            had_action = self.loads.is_running
             self.loads.refuse(order.refusal,
                               self._is_rejection_passing or self.fallbacks.is_worth_retrying)
+            if had_action and not self.loads.is_running:
+                self.fallbacks.end_pause()  # the next order is without the action that has failed
 
     def _is_ignored(self, state: State, now_s: float) -> bool:
         """Return whether the vehicle has received a later message, and left the order aside."""
