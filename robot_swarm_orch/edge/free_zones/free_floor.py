@@ -260,7 +260,10 @@ class FreeFloor:
         fence = avoider.gate
         fence.held = held
         fence.most_mps = limit_mps if limit_mps > _CREEP_MPS else 0.0
-        doors = np.array([self._doors[door] for door in zone.doors if door not in held])
+        # Avoidance keeps a margin from other doors, which a door's lane may not have. The fence
+        # keeps the clearance there.
+        doors = np.array([self._doors[door] for door in zone.doors
+                          if door not in held and not base.is_lane])
         around = _Around(self._robot, self.company.neighbours(zone), doors.reshape(-1, 9).T)
         wish, gap_m = self.wish(track, base, body), self._gap_m + body.pose_error_m
         if base.is_lane:
