@@ -85,6 +85,8 @@ def _reason(order: OrderRecord, leader: Replica) -> Optional[str]:
     if order.refuge:  # it puts its load back, and the leader may say that this keeps failing
         told = OrderReason.read(leader.waiting_reason(order.order_id) or '')
         return told.part(OrderReason.DROP_FAILED, OrderReason.DROP_FAILED_FOR)
+    if order.state == State.TO_SET_DOWN:  # it has no place to put its load back
+        return OrderReason.read(order.reason).part(OrderReason.STORAGE_FULL)
     return order.reason if order.held_ms else None
 
 
