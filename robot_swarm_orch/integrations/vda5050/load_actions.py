@@ -28,6 +28,8 @@ UNPLUG_S = 10.0
 
 _FULL = 0.995
 _PLUG_S = 60.0  # a charge that has not begun by then has failed
+_GOOD = 0.8      # the standard's reading for a vehicle that tells only good from bad
+_START_S = 25.0  # such a vehicle is full if it has not begun to charge by then
 _REASON_MAX = 80
 _ATTEMPTS = 5   # of an action whose orders are rejected
 _NO_UNDOCK = 'its factsheet lacks the action undock: add that, or set distance_m to 0'
@@ -277,7 +279,9 @@ class LoadActions:
         job.has_charged = job.has_charged or state.charging
         job.plugged_s = min(job.plugged_s, self._now_s)
         has_stopped = (job.has_charged or self.is_cancelled) and not state.charging
-        if state.battery >= _FULL or has_stopped or self._now_s - job.cancelled_s >= UNPLUG_S:
+        takes_none = not job.has_charged and self._now_s - job.plugged_s >= _START_S
+        is_full = state.battery >= _FULL or state.battery == _GOOD and takes_none
+        if is_full or has_stopped or self._now_s - job.cancelled_s >= UNPLUG_S:
             self.must_stop_charging = state.charging
             self._end(job, LoadStatus.CANCELLED if self.is_cancelled else LoadStatus.DONE)
         elif not job.has_charged and self._now_s - job.plugged_s >= _PLUG_S:

@@ -18,6 +18,7 @@ from robot_swarm_orch.types import LoadAction, LoadRequest
 
 LOAD_TYPE = 'loadType'
 _STATION_NAME, _STATION_TYPE = 'stationName', 'stationType'
+_NUMERIC = ('NUMBER', 'INTEGER', 'FLOAT')  # as a `valueDataType`
 _SHELF = ('height', 'side')
 _EURO_PALLET = 'EPAL'  # the standard's example
 _HANDLING = (LoadAction.PICK, LoadAction.DROP)
@@ -73,6 +74,11 @@ class LoadParameters:
                    if one.is_optional is False and one.key not in values]
         if missing:
             return f'{kind} needs {", ".join(missing)}: set `parameters` in the vehicles file'
+        types = {'height': 'NUMBER'} if request.action in _HANDLING else {}  # by the standard
+        types.update((one.key, one.data_type) for one in sheet.spec_of(kind).parameters or ())
+        for key, value in values.items():
+            if types.get(key) in _NUMERIC and type(typed(value, 'NUMBER')) not in (int, float):
+                return f'{key} of {kind} must be a number, not {value!r}'
         if len(values) > sheet.action_parameters:
             return (f'{kind} has {len(values)} parameters, and the vehicle takes '
                     f'{sheet.action_parameters:g}: remove some')

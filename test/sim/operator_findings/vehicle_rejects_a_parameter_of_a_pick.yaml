@@ -8,7 +8,7 @@ duration_s: 60
 robots:
   agv: {at: rack, vda5050: true, liberties: {required_parameters: [loadType]}}
 orders:
-  - {order_id: bad, kind: move, pick: rack, drop: dock, pick_parameters: {height: true}}
+  - {order_id: bad, kind: move, pick: rack, drop: dock, pick_parameters: {tilt: 1}}
   - {order_id: good, kind: go, drop: dock, priority: 0}
 expect:
   - {order: bad, state: failed}
