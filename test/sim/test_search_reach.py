@@ -14,7 +14,7 @@ from robot_swarm_orch.sim.verification.random_operator.surroundings import (
 pytestmark = pytest.mark.tier('commit')
 
 SENSORS = {*LIDARS, *DEPTH_CAMERAS}
-OTHERS = {*(f'{base}_base' for base in BASES), 'liberties', 'narrow_lanes'}
+OTHERS = {*(f'{base}_base' for base in BASES), 'liberties', 'narrow_lanes', 'restore'}
 
 
 def operator_scenario(seed, features, folder):
@@ -29,7 +29,9 @@ def traits_of(scenario):
     robots = scenario['robots'].values()
     traits = {f'{scenario["world"].get("base")}_base': True,
               'liberties': any('liberties' in robot for robot in robots),
-              'narrow_lanes': 'narrow' in scenario['site']}
+              'narrow_lanes': 'narrow' in scenario['site'],
+              'restore': any('restore' in one.get('inject', '')
+                             for one in scenario.get('events', ()))}
     return {*filter(traits.get, traits),
             *(lidar.split()[0] for robot in robots for lidar in robot.get('lidars', ()))}
 

@@ -51,14 +51,15 @@ class Restores:
         self._count = 0
         injector.each_step.append(self._step)
 
-    def begin(self, fault: Fault, rng: Random, keeps_journals: bool) -> str:
+    def begin(self, fault: Fault, rng: Random, keeps_journals: bool, enrols: bool = True) -> str:
         """Lose the coordinators now, even in the middle of another restore."""
         made_s, backup = one_of(self.backups[:1] + self.backups, rng)  # the oldest loses most
         self._injector.kept_down.update(self._fleet.hosts)
         for name in self._fleet.hosts:
             self._fleet.kill_replica(name)
         self._outbox = []
-        self._routine = self._restore(backup, fault.lasts_s, rng, keeps_journals)
+        self._routine = (self._restore(backup, fault.lasts_s, rng, keeps_journals) if enrols
+                         else self._restore_only(backup, fault.lasts_s))
         return f'the backup of {made_s:.2f} s, after {fault.lasts_s:.2f} s'
 
     def _step(self) -> None:
@@ -93,6 +94,17 @@ class Restores:
         for name in (*fleet.robots, ''):  # an enrolled robot without an order waits for this
             yield from console.insist(Pause(name, '', False))
         self._injector.note('the restored fleet is back at work')
+
+    def _restore_only(self, backup: StoredLog, outage_s: float) -> Waiting[None]:
+        """Carry the robots off the floor, since they reserve nothing, and switch them all on."""
+        fleet, floor = self._fleet, self._floor
+        yield from self._console.wait(outage_s)
+        yield from self._console.wait(until=lambda: all(
+            floor.is_stopped(name) and not floor.is_handling(name) for name in fleet.robots))
+        for name in fleet.robots:
+            floor.take_away(name)
+            self._injector.restart_robot(name)
+        self._start_from(backup)
 
     def _start_from(self, backup: StoredLog) -> None:
         fleet, self._count = self._fleet, self._count + 1
@@ -181,4 +193,10 @@ def restore_without_journals(injector: Injector, fault: Fault, rng: Random) -> s
     return injector.part(Restores).begin(fault, rng, keeps_journals=False)
 
 
-RESTORING = (restore_backup.name, restore_without_journals.name)
+@drawn(lasts='outage_s', is_mixed=False)
+def restore_without_enrolling(injector: Injector, fault: Fault, rng: Random) -> str:
+    """Lose all coordinators, carry the robots off the floor, and restore any backup."""
+    return injector.part(Restores).begin(fault, rng, keeps_journals=True, enrols=False)
+
+
+RESTORING = (restore_backup.name, restore_without_journals.name, restore_without_enrolling.name)

@@ -10,7 +10,7 @@ from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Places
 from robot_swarm_orch.coordinator.event_log.notes import Notebook
 from robot_swarm_orch.coordinator.event_log.report_store import ReportWriter
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.raft import Entry, NORMAL
+from robot_swarm_orch.raft import Entry, NORMAL, Snapshot
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.codec import unpack
 
@@ -39,6 +39,10 @@ class EventLog:
         self.notes.batch(entry, batch, effects, self.state)
         return [event for position, event in enumerate(batch.events)
                 if position not in effects.refused]
+
+    def restore(self, snapshot: Snapshot) -> None:
+        """Go on from the first snapshot of a restored cluster."""
+        self.state = FleetState.restore(snapshot.data)
 
     def chronicle(self) -> ChronicleWriter:
         """Return the event log, with all applied entries."""

@@ -15,7 +15,7 @@ from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, make_command,
 from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.raft import Entry
+from robot_swarm_orch.raft import Entry, Snapshot
 from robot_swarm_orch.sim import by_hand
 from robot_swarm_orch.sim.scenarios.event_log import EventLog
 from robot_swarm_orch.sim.scenarios.fleet import OnAnswer, ScenarioFleet
@@ -37,6 +37,7 @@ class RequestClient:
         self._unanswered: Dict[object, OnAnswer] = {}  # by order id or request id
         self._cleared: Set[str] = set()
         fleet.judges.followers.append(self._committed)
+        fleet.judges.restore_followers.append(self._restored)
         fleet.listeners.append(self._receive)
 
     def send(self, request: Request, on_answer: OnAnswer) -> None:
@@ -70,6 +71,10 @@ class RequestClient:
                 for one in outputs.statuses)):
             if key in self._unanswered:
                 self._unanswered.pop(key)('' if is_done else words_of(reason))
+
+    def _restored(self, snapshot: Snapshot) -> None:
+        self.log.restore(snapshot)
+        self._cleared.update(self._fleet.robots)
 
     def _committed(self, entry: Entry) -> None:
         """Move robots as accepted commands say, so that no command leads to a collision."""

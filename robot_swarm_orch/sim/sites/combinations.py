@@ -28,6 +28,7 @@ from robot_swarm_orch.sim.sites.layout import Cell, Layout
 from robot_swarm_orch.sim.sites.lidar_faults import with_lidars
 from robot_swarm_orch.sim.sites.narrow_lanes import NARROW, with_narrow_lanes
 from robot_swarm_orch.sim.sites.relay_faults import with_relays
+from robot_swarm_orch.sim.sites.restores import RESTORE, with_restore_first
 from robot_swarm_orch.sim.sites.storage import (
     add_storage, describe_storage, draw_storage_work, ROOM, STORAGE)
 from robot_swarm_orch.sim.sites.workload import with_pallets
@@ -51,6 +52,7 @@ _AGILE = {'acceleration_mps2': 2.0, 'brake_mps2': 2.0, 'jerk_mps3': 10.0, 'yaw_r
 _REPLICATED_SHARE = 0.15  # of rows with three coordinators, which need a tenth of the time step
 _EXTRA_SHARE = 0.15  # of rows with a real base, and of those with narrow lanes
 _LIBERTIES_SHARE = 0.5  # of rows with a VDA 5050 vehicle
+_RESTORE_SHARE = 0.3  # of rows without relays, whose restart is not simulated
 _ALWAYS = ('leader', 'robot', 'link')  # the faults of every row
 
 
@@ -71,11 +73,12 @@ def features_of(seed: int, relays: bool = False) -> Tuple[str, ...]:
     return tuple(filter(drawn.get, FEATURES))
 
 
-def extras_of(seed: int) -> Tuple[str, ...]:
+def extras_of(seed: int, relays: bool = False) -> Tuple[str, ...]:
     """Return what a seed draws at random besides its row; the first array has none of it."""
-    rng = Random(f'extras {seed}')
+    rng, row = Random(f'extras {seed}'), features_of(seed, relays)
     shares = {rng.choice(list(base_features())): _EXTRA_SHARE, NARROW: _EXTRA_SHARE,
-              LIBERTIES: _LIBERTIES_SHARE * ('vda5050' in features_of(seed))}
+              LIBERTIES: _LIBERTIES_SHARE * ('vda5050' in row),
+              RESTORE: _RESTORE_SHARE * ('relays' not in row)}
     return tuple(name for name, share in shares.items() if rng.random() < share and seed > ROWS)
 
 
@@ -104,9 +107,11 @@ def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = T
 
 def _equipped(scenario: Document, features: Collection[str], keeps_out: bool) -> Document:
     """Return a scenario with pallets, and with the features that need no other roadmap."""
+    if RESTORE in features:
+        scenario = with_restore_first(scenario)
     scenario = with_pallets(scenario)
     if LIBERTIES in features:
-        scenario = with_liberties(scenario)
+        scenario = with_liberties(scenario, has_slow_lanes=NARROW in features)
     if 'lidars' in features:
         scenario = with_lidars(scenario, [name for name, one in scenario['robots'].items()
                                           if not (keeps_out and one['vda5050'])])

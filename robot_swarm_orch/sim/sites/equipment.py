@@ -27,19 +27,26 @@ def pose_error_m(base: str) -> float:
     return float(BASES[base].robot_settings['position_error_m'])
 
 
-def with_liberties(scenario: Document) -> Document:
-    """Return a scenario whose VDA 5050 vehicles take liberties, but are fit for the fleet."""
+def with_liberties(scenario: Document, has_slow_lanes: bool) -> Document:
+    """Return a scenario whose VDA 5050 vehicles take liberties, but are fit for its site."""
+    has_speed_limits = has_slow_lanes or any(
+        'loaded_speed_mps' in kind for kind in scenario['site'].get('robots', {}).values())
     rng, robots = Random(f'liberties {scenario["seed"]}'), dict(scenario['robots'])
     readers = scenario['pallets']['readers']
     for name in [name for name, robot in robots.items() if robot.get('vda5050')]:
         liberties = draw_liberties(rng)
-        while 'lacks' in liberties:
+        while 'lacks' in liberties or has_speed_limits and not _takes_speed_limits(liberties):
             liberties = draw_liberties(rng)
         robots[name] = {**robots[name], 'liberties': liberties}
         if not reports_labels(liberties):
             readers = ([one for one in readers if one != name] if isinstance(readers, list)
                        else {**readers, name: 'none'})
     return {**scenario, 'robots': robots, 'pallets': {**scenario['pallets'], 'readers': readers}}
+
+
+def _takes_speed_limits(liberties: Document) -> bool:
+    return not ('ignores_max_speed' in liberties.get('quirks', ())
+                or 'maxSpeed' in liberties.get('unsupported', ()))
 
 
 def reports_labels(liberties: Document) -> bool:

@@ -22,7 +22,7 @@ def run_combination(seed: int, relays: bool = False,
                     ordinary_day: Optional[float] = 0.0,
                     storage: Optional[bool] = False, shrink_runs: int = 0) -> SeedOutcome:
     """Generate and run the row of a seed; it fails if the product refuses it."""
-    features = (*features_of(seed, relays), *extras_of(seed),
+    features = (*features_of(seed, relays), *extras_of(seed, relays),
                 *[STORAGE] * has_storage(seed, storage))
     try:
         return run_generated(with_ordinary_day(generate_combination(seed, features), ordinary_day),

@@ -147,7 +147,8 @@ def _is_of(record: SeedRecord, options: SitesOptions) -> bool:
     if not options.breakdowns and (DAY in features) != bool(rate_of(seed, options.ordinary_day)):
         return False
     if options.combinations:
-        return features - {DAY, STORAGE} == {*features_of(seed, options.relays), *extras_of(seed)}
+        return features - {DAY, STORAGE} == {*features_of(seed, options.relays),
+                                             *extras_of(seed, options.relays)}
     return record.family == family_of(seed, options.family)
 
 

@@ -42,7 +42,8 @@ class CheckerSet:
     The simulator calls the hooks of `FleetChecker` here, and they reach the checkers in order.
 
     `checkers[Class]` is the checker of that class, or else the newest rule of that class.
-    `failures` has the crashes. `followers` get each committed entry once, after the checkers.
+    `failures` has the crashes. `followers` get each committed entry once, after the checkers,
+    and `restore_followers` the first snapshot of each restored cluster.
     """
 
     def __init__(self, fleet: _Fleet):
@@ -51,6 +52,7 @@ class CheckerSet:
         self.members: List[FleetChecker] = []
         self.failures: List[str] = []
         self.followers: List[Callable[[Entry], object]] = []
+        self.restore_followers: List[Callable[[Snapshot], object]] = []
         self._subscribers: Dict[str, List[Callable[..., None]]] = {hook: [] for hook in _HOOKS}
         self._last_index = 0
         self._committed_s: Dict[int, float] = {}  # by index; a restore never reuses an index
@@ -139,6 +141,8 @@ class CheckerSet:
         restore = Restore(snapshot, FleetState.restore(snapshot.data), backup_s)
         for subscriber in self._subscribers['restored']:
             subscriber(restore)
+        for follower in self.restore_followers:
+            follower(snapshot)
 
     def ticked(self, robot: SimRobot, inputs: Inputs, outputs: Optional[RobotOutputs]) -> None:
         """Pass on a robot's tick; `outputs` is None if its process died in it."""

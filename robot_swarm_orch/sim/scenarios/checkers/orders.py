@@ -62,6 +62,10 @@ class ScriptedOrders(FleetChecker):
         for place, time_s in self._dropped_s.items():
             if time_s >= restore.backup_s:
                 self._loads.forget(place)
+        world = self._fleet.world
+        for index, robot in enumerate(world.robots):
+            if world.load(index).carrying:  # its order may be lost, and another one unloads it
+                self._deliveries.feed(Happening(world.time_s, 'loaded', robot))
 
     def ticked(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
         """Note the parameters that the payload device gets."""

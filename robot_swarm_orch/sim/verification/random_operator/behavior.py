@@ -48,7 +48,7 @@ _MOSTLY_DIGS_SHARE, _ACTIVITY_WHILE_DIGGING = 0.8, 0.08
 class RandomOperator:
     """Draws the events of one run while the fleet works."""
 
-    def __init__(self, values: Values, client: RequestClient):
+    def __init__(self, values: Values, client: RequestClient, awaits_restore: bool = False):
         """Draw the habits of this run."""
         rng = self._rng = values.rng
         self._values, self._fleet, self._client = values, values.fleet, client
@@ -70,6 +70,9 @@ class RandomOperator:
         self._order_states: Dict[str, int] = {}
         self._planned: List[Tuple[float, Document]] = []
         self._forgotten: Optional[str] = None
+        self._awaits_restore = awaits_restore
+        self._outbox: List[Document] = []  # the submissions before the restore
+        self._fleet.judges.restore_followers.append(lambda _: self._follow_restore())
 
     @property
     def features(self) -> Tuple[str, ...]:
@@ -91,7 +94,22 @@ class RandomOperator:
             self._work()
         due = [{'at_s': now_s, **event} for at_s, event in self._planned if at_s <= now_s]
         self._planned = [one for one in self._planned if one[0] > now_s]
+        if self._awaits_restore:  # the simulated floor could not go back to an earlier site
+            due = [event for event in due if 'change_site' not in event.get('send', ())]
+            self._outbox += [{'submit': event['submit']} for event in due if 'submit' in event]
         return due
+
+    def _follow_restore(self) -> None:
+        """Enrol most robots where they began, and send all orders again."""
+        rng, names = self._rng, self._fleet.site.node_names
+        self._values.state, self._awaits_restore = self._client.log.state, False
+        for robot, node in self._fleet.placement:
+            after_s = rng.uniform(1.0, 4.0)
+            if rng.random() < 0.8:
+                self._plan({'send': {'enrol': {'robot': robot, 'node': names[node]}}}, after_s)
+                self._plan({'send': {'resume': {'robot': robot}}}, after_s + 1.0)
+        for event in self._outbox:
+            self._plan(event, rng.uniform(0.1, 8.0))
 
     def _plan(self, event: Document, after_s: float = 0.0) -> None:
         self._planned.append((round(self._fleet.now_s + after_s, 1), event))

@@ -11,15 +11,18 @@ from robot_swarm_orch.sim.sites.equipment import (
 from robot_swarm_orch.sim.sites.lidar_faults import with_lidar_profiles
 from robot_swarm_orch.sim.sites.narrow_lanes import NARROW, with_narrow_lanes
 from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, rate_of, with_room
+from robot_swarm_orch.sim.sites.restores import RESTORE, restore_events
 from robot_swarm_orch.sim.sites.walls import with_walls
 from robot_swarm_orch.util.documents import Document
 
 RELAYS, LIDARS, WALLS, TRACKED = 'relays', 'lidars', 'walls', 'tracked_vehicles'
-SURROUNDINGS = (RELAYS, LIDARS, WALLS, DAY, TRACKED, *base_features(), LIBERTIES, NARROW)
+SURROUNDINGS = (RELAYS, LIDARS, WALLS, DAY, TRACKED, *base_features(), LIBERTIES, NARROW, RESTORE)
 
 _SHARE = 0.2          # of the seeds have relays, and as many lidars, walls or real bases
-_RARE_SHARE = 0.125   # have a vehicle with liberties, and as many narrow lanes
+_RARE_SHARE = 0.125   # have a vehicle with liberties, and as many narrow lanes or a restore
 _TRACKED_SHARE = 0.5  # of the seeds with an ordinary day
+_RESTORE_BY_S = 18.0
+_RECOVERY_S = 15      # that the operator works longer if there is a restore
 _DAY_RATE = 12.0      # the operator works for well under a minute
 
 
@@ -31,6 +34,7 @@ def surroundings_of(seed: int, relays: bool = False,
              WALLS: rng.random() < _SHARE, DAY: has_day,
              TRACKED: rng.random() < _TRACKED_SHARE and has_day,
              LIBERTIES: rng.random() < _RARE_SHARE, NARROW: rng.random() < _RARE_SHARE}
+    drawn[RESTORE] = rng.random() < _RARE_SHARE and not drawn[RELAYS]
     bases = Random(f'base {seed}')
     drawn[bases.choice(list(base_features()))] = bases.random() < _SHARE
     return tuple(name for name in SURROUNDINGS if drawn.get(name))
@@ -46,7 +50,11 @@ def with_surroundings(setup: Document, surroundings: Collection[str], folder: Pa
     if LIBERTIES in surroundings:
         *_, (name, robot) = scenario['robots'].items()
         scenario['robots'] = {**scenario['robots'], name: {**robot, 'vda5050': True}}
-        scenario = with_liberties(scenario)
+        scenario = with_liberties(scenario, has_slow_lanes=NARROW in surroundings)
+    if RESTORE in surroundings:
+        scenario['events'] = restore_events(Random(f'restore {scenario["seed"]}'),
+                                            'restore_without_enrolling', _RESTORE_BY_S)
+        scenario['duration_s'] += _RECOVERY_S
     if RELAYS in surroundings:
         scenario['relays'] = 2
     if LIDARS in surroundings:

@@ -15,6 +15,7 @@ from robot_swarm_orch.sim.scenarios import load_scenario, Result
 from robot_swarm_orch.sim.scenarios.attention_check import HANDS_OFF_MAX_S
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.scenarios.stall_check import ENDING_MAX_S
+from robot_swarm_orch.sim.sites.restores import RESTORE
 from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
 from robot_swarm_orch.sim.verification.generated_trial import SeedOutcome
 from robot_swarm_orch.sim.verification.random_operator.behavior import PERIOD_S, RandomOperator
@@ -58,7 +59,8 @@ def record(seed: int, storage: bool = False, checks_stalls: bool = False,
     fleet, client = run.fleet, run.director.client
     assert client is not None
     operator = RandomOperator(
-        Values(Random(f'operator {seed}'), fleet, client.log.state, setup['site']), client)
+        Values(Random(f'operator {seed}'), fleet, client.log.state, setup['site']), client,
+        awaits_restore=RESTORE in surroundings)
     events: List[Document] = list(setup.get('events', ()))
     stored = StorageCounts(fleet)
 
@@ -71,7 +73,7 @@ def record(seed: int, storage: bool = False, checks_stalls: bool = False,
     counts = Counter(f'order {status.state.name}' for status in fleet.statuses.values())
     for event in result.events:
         words = event.text.split()
-        counts[' '.join(words[:2 if words[0] in ('send', 'ask') else 1])
+        counts[' '.join(words[:2 if words[0] in ('send', 'ask') else 1]).rstrip(':')
                + _REJECTED * bool(event.rejection)] += 1
     counts['obstacles passed'] = sum(fleet.judges[ReservationChecker].passes.values())
     features = (*operator.features, *surroundings, *[STORAGE] * storage)
