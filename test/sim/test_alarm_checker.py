@@ -12,13 +12,15 @@ from robot_swarm_orch.types import OrderState, OrderStatus
 from test_group_visits import SITE
 
 HALL = {**SITE, 'areas': {'right': {'nodes': ['a4', 'a5', 'a6', 'b4', 'b5', 'b6']}}}
+ESCAPE = {**HALL, 'escape': {'keep_clear': [f'a{n}' for n in range(7)]}}
+RIGHT = {'text': 'smoke', 'area': 'right'}
 GO = {'kind': 'go', 'drop': 'p6', 'robot': 'r1'}
 
 
-def findings(alarm, orders=(GO,), site=HALL, **keys):
+def findings(alarm, orders=(GO,), site=HALL, events=(), **keys):
     return Run(load_scenario({
         'site': site, 'duration_s': 25, 'step_s': 0.1, 'robots': {'r1': {'at': 'p0'}},
-        'orders': list(orders), 'events': [{'at_s': 4, 'alarm': alarm}], **keys})
+        'orders': list(orders), 'events': [{'at_s': 4, 'alarm': alarm}, *events], **keys})
     ).finish(full=True).violations
 
 
@@ -37,15 +39,29 @@ def takes_refuge_on_the_spot(monkeypatch):
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('plant, script, finding', [
     (ignores_alarms, {'alarm': 'drill'}, 'r1 works on order-1'),
-    (forgets_the_area, {'alarm': {'text': 'smoke', 'area': 'right'}},
-     'r1 has entered the area of an alarm at a4'),
-    (takes_refuge_on_the_spot,
-     {'alarm': 'drill', 'site': {**HALL, 'escape': {'keep_clear': [f'a{n}' for n in range(7)]}}},
+    (forgets_the_area, {'alarm': RIGHT}, 'r1 has entered the area of an alarm at a4'),
+    (takes_refuge_on_the_spot, {'alarm': 'drill', 'site': ESCAPE},
      'r1 stays in the escape route')])
 def test_the_fleet_passes_and_a_planted_bug_is_found(plant, script, finding, monkeypatch):
     assert findings(**script) == ()
     plant(monkeypatch)
     assert any(finding in text for text in findings(**script))
+
+
+def enrolled_at(node):
+    return [{'at_s': 5, 'kill': 'r1', 'for_s': 5}, {'at_s': 9, 'clear': 'r1'},
+            {'at_s': 11, 'enrol': {'robot': 'r1', 'node': node}}]
+
+
+@pytest.mark.parametrize('alarm, orders, events', [
+    ('drill', [GO], [{'at_s': 3, 'pause': 'r1'}, {'at_s': 3.5, 'cancel': 'order-1'}]),
+    ('drill', [], enrolled_at('a3')),
+    ('drill', [], [*enrolled_at('a3'), {'at_s': 13, 'resume': 'r1'},
+                   *({'at_s': 1, 'block': node} for node in ('a2', 'b3', 'a4'))]),
+    (RIGHT, [], [*enrolled_at('a5'), {'at_s': 13, 'resume': 'r1'}])],
+    ids=['paused', 'newly_enrolled', 'blocked_in', 'enrolled_in_the_area'])
+def test_what_people_cause_breaks_no_rule(alarm, orders, events):
+    assert findings(alarm, orders, ESCAPE, events) == ()
 
 
 @pytest.mark.parametrize('state, reason, count', [

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks what robots do during an alarm (docs/reference/alarm_rules.md); it knows no leader."""
 
-from typing import Collection, Dict, FrozenSet, Set, Tuple
+from typing import Callable, Collection, Dict, FrozenSet, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.escape_routes import alarm_nodes
-from robot_swarm_orch.types import Report
+from robot_swarm_orch.types import Mode, Report
 
 OBEYS_S = 5.0
 """A robot that has been in touch with a leader for this long knows what to do [s]."""
@@ -16,8 +16,9 @@ OBEYS_S = 5.0
 class AlarmChecker(Checker):
     """Finds robots that work on in an alarm, enter its area, or stay in an escape route."""
 
-    def __init__(self) -> None:
-        """Start without an alarm."""
+    def __init__(self, may_stay: Callable[[str, int], bool] = lambda robot, node: False) -> None:
+        """Start without an alarm; may_stay: whether a robot cannot, or must not, leave a node."""
+        self._may_stay = may_stay
         self.areas: FrozenSet[str] = frozenset()  # '' is the whole site
         self._site_hash = 0
         self._outside: Set[str] = set()  # robots that were seen without a node of the areas
@@ -46,7 +47,9 @@ class AlarmChecker(Checker):
             self._site_hash, self._outside = site.hash, set()
         robot, where = report.robot, site.node_names[node]
         nodes = alarm_nodes(site, self.areas - {''})
-        if nodes.isdisjoint(reserved):
+        if not reserved or report.mode != Mode.AUTOMATIC:  # a person may bring it into the area
+            self._outside.discard(robot)
+        elif nodes.isdisjoint(reserved) and node not in nodes:
             self._outside.add(robot)
         elif robot in self._outside and node in nodes and node in reserved and is_moving:
             self.report(now_s, f'{robot} has entered the area of an alarm at {where}', robot)
@@ -60,7 +63,7 @@ class AlarmChecker(Checker):
                 report.command_seq != command or is_moving and report.goal >= 0):
             self.report(now_s, f'{robot} works on {report.order_id} at {where} during an alarm',
                         robot)
-        if node not in site.escape or is_moving or report.goal >= 0:
+        if node not in site.escape or is_moving or report.goal >= 0 or self._may_stay(robot, node):
             self._idle_s.pop(robot, None)
         elif now_s - self._idle_s.setdefault(robot, now_s) > OBEYS_S:
             self.report(now_s, f'{robot} stays in the escape route at {where} during an alarm',

@@ -6,12 +6,16 @@ from math import inf
 from typing import Dict
 
 from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.checkers.alarm_checks import AlarmChecker
 from robot_swarm_orch.sim.engine.base import FleetBase
 from robot_swarm_orch.sim.engine.checkers.fleet_checker import Commit, FleetChecker, Restore
 from robot_swarm_orch.sim.engine.checkers.reservations import NodeOwners
 from robot_swarm_orch.sim.processes import SimRobot
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Mode
 
 _LEASE_GAP_S = 1.0  # a robot without a new lease for longer may have missed commands too
@@ -26,7 +30,7 @@ class AlarmRules(FleetChecker):
         """Start without an alarm."""
         super().__init__()
         self._fleet, self._owners = fleet, fleet.judges[NodeOwners]
-        self._alarms = self.use(AlarmChecker())
+        self._alarms = self.use(AlarmChecker(self._may_stay))
         self._leased_s: Dict[str, float] = {}
 
     def committed(self, commit: Commit) -> None:
@@ -60,3 +64,33 @@ class AlarmRules(FleetChecker):
             node=world.site.node_near(world.x.item(index), world.y.item(index)),
             is_moving=abs(world.v.item(index)) > STILL_MPS,
             is_led=has_leader and report.mode == Mode.AUTOMATIC and not report.emergency_stop)
+
+    def _may_stay(self, robot: str, node: int) -> bool:
+        """Return whether the rules keep a robot where it is, or it has nowhere to go."""
+        fleet = self._fleet
+        leader = fleet.replicas.get(fleet.leader() or '')
+        if leader is None or fleet.world.load(fleet.world.index_of[robot]).status.is_active:
+            return True
+        state, site = leader.state, fleet.world.site
+        pauses, order = state.pauses, state.live.get(state.robots[robot].order_id)
+        paused_areas = filter(None, (part_named(name, site) for name in pauses.areas))
+        return (pauses.holds(robot) or robot in pauses.newcomers
+                or any(node in area.nodes for area in paused_areas)
+                or order is not None and order.state in saga.IN_DOUBT
+                or not _has_way_out(site, state.keeper, robot, node))
+
+
+def _has_way_out(site: Site, keeper: Keeper, robot: str, start: int) -> bool:
+    """Return whether open lanes without a door or lift lead to a free node to stop at."""
+    closed = {*keeper.shut_nodes, *keeper.blocked, *site.guards, *site.barred_to(robot)}
+    reached = [start]
+    for node in reached:
+        is_free = keeper.owner.get(node) in (None, keeper.numbers[robot])
+        is_stop = node in site.refuges or not (site.is_junction(node) or site.deep_lane_at(node))
+        if is_free and is_stop and node not in site.escape:
+            return True
+        ahead = [after for after in site.successors[node]
+                 if after not in closed and (node, after) not in keeper.shut_edges]
+        closed.update(ahead)
+        reached += ahead
+    return False
