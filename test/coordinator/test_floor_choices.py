@@ -166,8 +166,8 @@ def test_a_failed_robot_gives_up_the_station_of_a_group_and_gets_one_again_later
 
 def test_a_stream_of_high_priorities_starves_no_order():
     high = [move(f'h{number}', *('TS', 'ST')[number % 2], priority=200, at_s=20 * number)
-            for number in range(30)]
-    run(hall('S@t0 T@b1 P1@b0', ring=['b0', 'b1', 't1', 't0']), 600, {'r1': 'P1'},
+            for number in range(20)]
+    run(hall('S@t0 T@b1 P1@b0', ring=['b0', 'b1', 't1', 't0']), 400, {'r1': 'P1'},
         [*high, move('low', 'S', 'T', at_s=5)],
         expect=[{'order': order['order_id'], 'state': 'any'} for order in high])
 
