@@ -47,6 +47,7 @@ from robot_swarm_orch.errors import NotLeader
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import (
     DiskRefused, may_precede_save, NORMAL, Raft, RaftLog, Role)
+from robot_swarm_orch.raft.interfaces import LogStore
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import GroupAct
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
@@ -93,7 +94,7 @@ class Replica:
     found a second group beside the log's.
     """
 
-    def __init__(self, config, site, robot, store, rng, planner=None, placement=(),
+    def __init__(self, config, site, robot, store: LogStore, rng, planner=None, placement=(),
                  observe: Optional[Callable[[str, float], None]] = None,
                  perf: Optional[Callable[[], float]] = None,
                  witness: Optional[Callable[[object], None]] = None,

@@ -10,7 +10,7 @@ it does before a fleet.
 import asyncio
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import AsyncIterator, Dict, Optional, Tuple
+from typing import AsyncIterator, Dict, Optional
 
 from fastapi.responses import JSONResponse, Response
 from robot_swarm_orch.gateway.app import add_refusals
@@ -23,6 +23,7 @@ from robot_swarm_orch.gateway.routes.site_editor import (
 from robot_swarm_orch.gateway.routes.web_ui import add_page
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.network.client.no_fleet import NoFleet
 from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.editor_files import EditorFiles
@@ -31,14 +32,6 @@ from robot_swarm_orch.util.text_files import read_text
 BODY_BYTES_MAX = 16 * 2 ** 20
 WORKER_MEMORY_MB = 3000  # no emergency stop depends on this process
 WORKER_S = 120.0
-
-
-class _NoFleet:
-    """Stands where the gate writes its notes: there is no log."""
-
-    async def operate(self, act: object) -> Tuple[bool, str]:
-        """Write nothing."""
-        return False, 'the site editor is not connected to a fleet'
 
 
 class EditorServer:
@@ -72,7 +65,7 @@ class EditorServer:
         async def life(app: Api) -> AsyncIterator[None]:
             yield
             self._studio.close()
-        app = Api(Gate(self.config, None, _NoFleet()), life)
+        app = Api(Gate(self.config, None, NoFleet()), life)
         add_page(app)
         add_draft_routes(app, self._studio, self._file, EditorFiles.beside(self._path),
                          self._compute, self._maps)

@@ -26,6 +26,7 @@ from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.raft import segments
 from robot_swarm_orch.raft.disk import OsDisk, write_all
 from robot_swarm_orch.raft.errors import CorruptLog, DiskRefused, StoreLocked
+from robot_swarm_orch.raft.interfaces import Disk
 from robot_swarm_orch.raft.messages import Entry, HardState
 
 
@@ -177,7 +178,7 @@ class FileStore:
     writing and syncing. So the names are synced, and the last record is written once more.
     """
 
-    def __init__(self, directory, identity='', segment_bytes=8 * 1024 * 1024, disk=OsDisk):
+    def __init__(self, directory, identity='', segment_bytes=8 * 1024 * 1024, disk: Disk = OsDisk):
         """Open or create the store, and read it."""
         self._disk = disk
         self._directory = os.fspath(directory)

@@ -16,7 +16,7 @@ cost.
 from collections import OrderedDict
 from copy import copy
 from math import atan2, inf, pi, sqrt
-from typing import Collection, List, Mapping, Optional, Sequence, Tuple
+from typing import Callable, Collection, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
@@ -25,6 +25,7 @@ from robot_swarm_orch.routing import route_search
 from robot_swarm_orch.routing.corner_curves import corner_time_s, obtuse_time_s, RIGHT_RAD
 from robot_swarm_orch.routing.look_ahead import LookAhead, Table
 from robot_swarm_orch.routing.route_search import ArcGraph
+from robot_swarm_orch.routing.search_interface import GoalSearch
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 
@@ -253,7 +254,7 @@ class Planner:
     """
 
     def __init__(self, site: Site, robot: RobotConfig, keep: Optional[int] = None,
-                 search=route_search.Search):
+                 search: Callable[..., GoalSearch] = route_search.Search):
         """
         Prepare the site's graph, and compile what has to be.
 

@@ -32,6 +32,7 @@ from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.sheet_worker import SheetWorker
+from robot_swarm_orch.network.client.port import FleetPort
 from starlette.requests import HTTPConnection
 
 ANYBODY = 'anybody'
@@ -66,7 +67,7 @@ class Identities(Protocol):
 class Gate:
     """The checks that all routes share."""
 
-    def __init__(self, config: GatewayConfig, verifier: Optional[Identities], port,
+    def __init__(self, config: GatewayConfig, verifier: Optional[Identities], port: FleetPort,
                  clock: Callable[[], float] = time.monotonic,
                  wall_clock: Callable[[], float] = time.time,
                  count: Callable[[str], None] = lambda name: None, secret: bytes = b''):

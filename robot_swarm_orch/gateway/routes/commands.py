@@ -25,6 +25,7 @@ from robot_swarm_orch.gateway.problems import of_reason, Problem
 from robot_swarm_orch.gateway.schemas.given import (
     ANY_ORDER_ID, AnyOrderId, Given, GivenReason, NAME, Name, ROBOT_ID, RobotId, Text)
 from robot_swarm_orch.gateway.schemas.told import ToldAct
+from robot_swarm_orch.types import FleetView, Report
 
 Robot = Annotated[str, in_path(ROBOT_ID, 'r001', 'id of the robot')]
 Area = Annotated[str, in_path(NAME, 'packing', 'name of an area in the site file')]
@@ -122,17 +123,25 @@ def _check(names: Names, argument: Argument, value: str, where: str) -> None:
 
 
 class WithReason:
-    """A port that adds a reason to the audit trail for each command that is done through it."""
+    """A `CommandPort` that adds a reason to the audit trail for each successful command."""
 
     def __init__(self, gate: Gate, reason: str):
         """Wrap the port of a gate."""
         self._gate, self._reason = gate, reason.strip()
 
-    def __getattr__(self, name: str) -> Any:
-        """Return what the port has."""
-        return getattr(self._gate.port, name)
+    def view(self) -> Optional[FleetView]:
+        """Return the port's view of the fleet."""
+        return self._gate.port.view()
 
-    async def operate(self, command: Any) -> Tuple[bool, str]:
+    def leader(self) -> dict:
+        """Return what the port knows of the leader."""
+        return self._gate.port.leader()
+
+    async def reports(self) -> Dict[str, Tuple[Report, float]]:
+        """Return the port's reports."""
+        return await self._gate.port.reports()
+
+    async def operate(self, command: Any, /) -> Tuple[bool, str]:
         """Carry a command out as the port does."""
         done, text = await self._gate.port.operate(command)
         if done and self._reason:

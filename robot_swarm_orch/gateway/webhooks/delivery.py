@@ -10,7 +10,7 @@ slow leaves its letters in the log.
 import asyncio
 from contextlib import suppress
 from random import Random
-from typing import Callable, cast, Dict, List, NamedTuple, Tuple, Union
+from typing import Callable, Dict, List, NamedTuple, Tuple, Union
 
 from robot_swarm_orch.gateway.supervision import finish_cleanups, LOG, Supervised, Trouble
 from robot_swarm_orch.gateway.webhooks.attention import Notifier, RowSource
@@ -21,7 +21,7 @@ from robot_swarm_orch.gateway.webhooks.log_reader import LogReader
 from robot_swarm_orch.gateway.webhooks.position_file import Position, PositionFile
 from robot_swarm_orch.gateway.webhooks.receivers import (
     ATTENTION_EVENTS, COLLECTORS, load_receivers, Receiver)
-from robot_swarm_orch.gateway.webhooks.sinks import sink_of, Source, Undeliverable, Untaken
+from robot_swarm_orch.gateway.webhooks.sinks import sink_of, source_of, Undeliverable, Untaken
 from robot_swarm_orch.gateway.webhooks.telemetry import Reporter
 from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.network.client.replica_reads import EventLogUnavailable
@@ -180,8 +180,8 @@ class Deliveries:
         self._couriers = [Delivery(receiver, webhooks_dir, log, port, wall_clock, count)
                           for receiver in receivers if log is not None]
         self.intakes = [
-            Intake(receiver, cast(Source, sink_of(receiver, wall_clock, port, webhooks_dir)), port,
-                   count) for receiver in receivers if receiver.orders]
+            Intake(receiver, source_of(receiver, webhooks_dir), port, count)
+            for receiver in receivers if receiver.orders]
         reporters = [
             Reporter(receiver, sink_of(receiver, wall_clock, port, webhooks_dir), port, count)
             for receiver in receivers if receiver.telemetry_s]

@@ -12,12 +12,12 @@ leader gets one act, which is done as a whole or not at all.
 
 import asyncio
 from dataclasses import dataclass
-from typing import Dict, Iterable, List, Mapping, Optional, Tuple, Union
+from typing import Dict, Iterable, List, Mapping, Optional, Protocol, Tuple, Union
 
 from robot_swarm_orch.domain.operator_commands import Blockage, make_command, Pause
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.client.bulk_summaries import on_part, on_robots, places_in, robots_in
-from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
+from robot_swarm_orch.network.client.port import NoConsensus
 from robot_swarm_orch.site import Area, Site
 from robot_swarm_orch.site.named_areas import (
     BETWEEN, closed_parts, named_parts, part_named, part_names, ways_in)
@@ -106,7 +106,23 @@ def parts_now(site: Site, view: FleetView) -> List[PartNow]:
             for part in named_parts(site)]
 
 
-async def carry_out(port: FleetPort, site: Optional[Site], asked: Asked, who: str) -> Outcome:
+class CommandPort(Protocol):
+    """The part of a `FleetPort` that these commands need."""
+
+    def view(self) -> Optional[FleetView]:
+        """Return the leader's view of the fleet, None without a leader."""
+
+    def leader(self) -> dict:
+        """Return what is known of the leader."""
+
+    async def reports(self) -> Dict[str, Tuple[Report, float]]:
+        """Return the newest report of each robot, and its age [s]."""
+
+    async def operate(self, command: object, /) -> Tuple[bool, str]:
+        """Execute an operator command; return whether it was done, and the reason."""
+
+
+async def carry_out(port: CommandPort, site: Optional[Site], asked: Asked, who: str) -> Outcome:
     """
     Do what is asked for, and tell what that means now; raises NoConsensus, and Misnamed.
 
@@ -137,7 +153,7 @@ async def carry_out(port: FleetPort, site: Optional[Site], asked: Asked, who: st
                    robots_in(part, view, reports))
 
 
-async def operate_each(port: FleetPort, commands: Iterable[object]) -> List[Tuple[bool, str]]:
+async def operate_each(port: CommandPort, commands: Iterable[object]) -> List[Tuple[bool, str]]:
     """Carry out independent commands, several at a time; return (done, reason) for each."""
     turns = asyncio.Semaphore(_AT_ONCE)
 

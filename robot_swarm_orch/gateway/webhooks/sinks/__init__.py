@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Chooses a receiver's sink by the scheme of its URL: HTTP, a message broker or a collector."""
 
-from typing import Callable
+from contextlib import contextmanager
+from typing import Callable, Iterator
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.webhooks.receivers import COLLECTORS, Receiver
@@ -19,22 +20,35 @@ _NEEDS = {'nats': 'nats-py', 'tls': 'nats-py', 'mqtt': 'paho-mqtt', 'mqtts': 'pa
 def sink_of(receiver: Receiver, wall_clock: Callable[[], float], port: FleetPort,
             folder: str) -> Sink:
     """Return a receiver's sink; folder: `webhooks_dir`. ConfigError if its library is missing."""
-    package = _NEEDS.get(receiver.scheme, 'httpx')
-    try:
+    if receiver.scheme in _NEEDS:
+        return source_of(receiver, folder)
+    with _needing(receiver, 'httpx'):
+        if receiver.scheme in COLLECTORS:
+            from robot_swarm_orch.gateway.webhooks.sinks.otlp_sink import OtlpSink
+            return OtlpSink(receiver, port)
+        from robot_swarm_orch.gateway.webhooks.sinks.http_sink import HttpSink
+        return HttpSink(receiver, wall_clock)
+
+
+def source_of(receiver: Receiver, folder: str) -> Source:
+    """Return the same for a message broker, which can also deliver orders."""
+    package = _NEEDS[receiver.scheme]
+    with _needing(receiver, package):
         if package == 'nats-py':
             from robot_swarm_orch.gateway.webhooks.sinks.nats_sink import NatsSink
             return NatsSink(receiver)
         if package == 'paho-mqtt':
             from robot_swarm_orch.gateway.webhooks.sinks.mqtt_sink import MqttSink
             return MqttSink(receiver, folder)
-        if package == 'aio-pika':
-            from robot_swarm_orch.gateway.webhooks.sinks.amqp_sink import AmqpSink
-            return AmqpSink(receiver)
-        if receiver.scheme in COLLECTORS:
-            from robot_swarm_orch.gateway.webhooks.sinks.otlp_sink import OtlpSink
-            return OtlpSink(receiver, port)
-        from robot_swarm_orch.gateway.webhooks.sinks.http_sink import HttpSink
-        return HttpSink(receiver, wall_clock)
+        from robot_swarm_orch.gateway.webhooks.sinks.amqp_sink import AmqpSink
+        return AmqpSink(receiver)
+
+
+@contextmanager
+def _needing(receiver: Receiver, package: str) -> Iterator[None]:
+    """Turn an ImportError into advice on what to install."""
+    try:
+        yield
     except ImportError as error:
         raise ConfigError(f'webhooks_file, {receiver.name}: {receiver.scheme} needs {package} '
                           f'({error}): {pip_install(package)}') from error
