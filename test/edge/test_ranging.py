@@ -143,6 +143,21 @@ def test_a_passer_by_is_not_expected_where_the_lidar_saw_them_leave():
     assert min(lidar.speeds(20, motion=Motion(0.0, 1.0))) > 0.0 and lidar.sensor.fault is None
 
 
+def test_a_forklift_that_crosses_open_floor_close_by_is_no_cover():
+    lidar = Lidar(aisle_m=9.0, no_echo=('inf',), no_echo_max=1.0)
+    for y_m in np.arange(-4.0, 4.0, 0.2):
+        lidar.scan(motion=STANDSTILL, at=complex(1.0, y_m), width_m=1.2)
+        assert lidar.sensor.fault is None
+
+
+def test_a_wall_whose_end_the_robot_passes_closely_is_no_cover():
+    lidar = Lidar(aisle_m=0.5, no_echo=('inf',))
+    for end_m in np.arange(3.0, -1.0, -0.2):
+        is_open = np.abs(lidar.angles) < np.arctan2(0.5, end_m)
+        lidar.scan(is_open, inf, Motion(2.0, 0.0))
+        assert lidar.sensor.fault is None
+
+
 def test_a_box_that_is_lifted_from_open_floor_holds_the_robot_only_briefly():
     lidar = Lidar(aisle_m=3.0, no_echo=('inf',))
     lidar.speeds(20, at=0.5, width_m=0.4, motion=STANDSTILL)

@@ -27,6 +27,8 @@ _LOST_DEG = 24.0  # healthy lidars lose narrower sectors on dark and shiny surfa
 _BACK = 0.3  # share of the lost directions that must have an echo again
 _SURFACE_M = 0.15  # echoes this near to each other are of one object
 _MOVABLE_M = 1.0  # an object this small can really leave at once
+_MOVER_M = 1.5  # from the side of a passing forklift that is lost to the side that is new
+_NEW_BINS = 3  # fewer new echoes in a row are flicker
 _GONE_S = 2.0  # for so long a loss counts if it has such an explanation
 _MISSED_RAD = 0.7  # a direction is covered once it has turned past so much without an echo
 _SPARSE = 0.55  # with a larger share of beams without an echo, a missed one proves nothing
@@ -89,7 +91,9 @@ class CoverMonitor:
             # Beams that worked a moment ago find nothing there: the thing has moved on, or a late
             # scan of a turn gave it a wrong bearing. Other beams must not be blamed for that.
             self._expected[self._bearings[lost]] = 0.0
-            self._note_loss(sector, lost, before_m)
+            if len(lost) * _BIN_DEG >= _LOST_DEG:
+                lost = self._still_due(sector, lost, passed_s, motion.speed_mps)
+                self._note_loss(sector, lost, before_m, self._moved_on(lost, has_echo, before_m))
             if fault := self._fault_of(silent_deg[sector], self._missed_rad[sector]):
                 is_covered[sector], self.fault = True, fault
         for loss in self._losses:
@@ -133,10 +137,27 @@ class CoverMonitor:
             return f'{width_deg:.0f} degrees have no echo whichever way the robot turns'
         return None
 
-    def _note_loss(self, sector: np.ndarray, lost: np.ndarray, before_m: np.ndarray) -> None:
-        """Remember a sector without echoes if it has lost more than the robot's turn explains."""
+    def _still_due(self, sector: np.ndarray, lost: np.ndarray, passed_s: float,
+                   speed_mps: float) -> np.ndarray:
+        """Return the lost bins whose echoes the robot has not left behind, outside the sector."""
+        ages_s = passed_s - _MEMORY_S * np.log(self._echo_share[lost])
+        points = self._echo_m[lost] * _DIRECTIONS[lost] - speed_mps * ages_s
+        bins = np.round(np.angle(points, deg=True) / _BIN_DEG).astype(int) % _BINS
+        return np.asarray(lost[np.isin(bins, sector)])
+
+    def _moved_on(self, lost: np.ndarray, has_echo: np.ndarray, before_m: np.ndarray) -> int:
+        """Return how many bins show something new near what was lost; a cover adds no echo."""
+        is_new = has_echo & ((self._echo_share < 1.0 - _STEADY)
+                             | (self._echo_m < before_m - _MOVABLE_M))
+        points = self._echo_m * _DIRECTIONS
+        return sum(len(run) for run in circular_runs(is_new, _NEW_BINS)
+                   if np.abs(points[run, None] - points[lost]).min(initial=inf) < _MOVER_M)
+
+    def _note_loss(self, sector: np.ndarray, lost: np.ndarray, before_m: np.ndarray,
+                   moved_on: int) -> None:
+        """Remember a sector without echoes if it has lost more than turns and movers explain."""
         bins_min = (_LOST_DEG + degrees(self._turn_radps) * _MEMORY_S) / _BIN_DEG
-        if len(lost) < bins_min:
+        if len(lost) - moved_on < bins_min:
             return
         hold_s = (_GONE_S if self._could_have_gone(sector, lost, before_m)
                   else self._model.lost_echo_s or inf)
