@@ -59,8 +59,11 @@ class AlarmChecker(Checker):
             return
         since_s, command = self._held.get(robot, (now_s, report.command_seq))
         self._held[robot] = since_s, report.command_seq
+        # A robot whose reserved route ends in a refuge drives there, also if that was its goal.
+        has_refuge = report.goal in site.refuges and report.goal in reserved
+        drives_on = is_moving and report.goal >= 0 and not has_refuge
         if now_s - since_s > OBEYS_S and report.order_id and (
-                report.command_seq != command or is_moving and report.goal >= 0):
+                report.command_seq != command or drives_on):
             self.report(now_s, f'{robot} works on {report.order_id} at {where} during an alarm',
                         robot)
         if node not in site.escape or is_moving or report.goal >= 0 or self._may_stay(robot, node):
