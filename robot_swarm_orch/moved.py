@@ -262,6 +262,7 @@ _MODULES = {
     ('studio', 'gateway.site_editor'): '__main__',
     ('trust', 'network.security'):
         'authority=key_authority key_files keys ring=keyring roster seals=message_authentication',
+    ('integrations.vda5050.liberties', 'integrations.vda5050'): 'modes=operating_modes',
     ('vda5050', 'integrations.vda5050'):
         'acts=instant_actions ears=state_tracker errand=active_order handling=load_actions '
         'hands=payload_client letters=message_writer obeying=vehicle_agent reading=json_fields '

@@ -6,6 +6,9 @@ The order that a robot received from a master control: its progress and next ste
 What is released is driven: nobody takes it back. The robot stops at each node that has actions,
 and does them there one after the other, whatever their `blockingType` allows. It also stops where
 it has to turn to a node's `theta`, and has traversed that node only after the turn.
+
+After a failed action that the rest of the order needs, the order is halted: the robot keeps it,
+but neither drives nor acts until it is canceled.
 """
 
 from dataclasses import replace
@@ -27,6 +30,7 @@ from robot_swarm_orch.util.documents import Document
 _SLACK_M = 0.03
 # Below this yaw rate a turn has ended [rad/s].
 _TURNS_RADPS = 0.05
+_STARTED = ('RUNNING', 'PAUSED')
 
 Key = Tuple[int, int]
 """Identifies an action by its node's sequenceId and its index there: ids may be reused."""
@@ -66,7 +70,7 @@ class ActiveOrder:
         self._newest: Optional[Order] = None           # as it came
         self._end: Optional[Waypoint] = None           # the last one that was released
         self.turning_at: Optional[Waypoint] = None     # whose theta it has yet to take
-        self._is_cancelled = False
+        self.is_cancelled = self.is_halted = False
 
     @property
     def is_idle(self) -> bool:
@@ -100,8 +104,11 @@ class ActiveOrder:
             if order.update_id < self.update_id:
                 raise OrderRefused('OUTDATED_ORDER_UPDATE', f'update {self.update_id} was already '
                                    'received')
-            if self._is_cancelled:
+            if self.is_cancelled:
                 raise OrderRefused('ORDER_UPDATE_FOLLOWING_CANCEL', 'the order was cancelled')
+            if self.is_halted:
+                raise OrderRefused('ORDER_UPDATE_FOLLOWING_FAILURE', 'an action of the order has '
+                                   'failed: cancel the order, and send a new one')
             end = self._end
             if end is None or (first.node_id, first.sequence) != (end.node_id, end.sequence):
                 raise OrderRefused('VALIDATION_FAILURE', f'the update begins at {first.node_id}, '
@@ -122,7 +129,7 @@ class ActiveOrder:
             raise OrderRefused('START_NODE_OUT_OF_RANGE',
                                f'the robot is {away:.2f} m away from {first.node_id}')
         self.actions.clear()
-        self._is_cancelled = False
+        self.is_cancelled = self.is_halted = False
         self.last_node, self.last_sequence = first.node_id, first.sequence
         self._end = first
         self._note_actions(first)
@@ -151,18 +158,23 @@ class ActiveOrder:
 
     def cancel(self) -> Optional[Action]:
         """Forget all but the action that is under way, and return that one."""
-        self._is_cancelled = True
+        self.is_cancelled = True
         self._legs, self.horizon, self.turning_at = [], (), None
         self.todo = [(key, action) for key, action in self.todo
-                     if self.actions[key]['actionStatus'] == 'RUNNING']
-        for told in self.actions.values():
-            if told['actionStatus'] not in (*ENDED, 'RUNNING'):
-                told['actionStatus'] = 'FAILED'
-        return self.todo[0][1] if self.todo else None
+                     if self.actions[key]['actionStatus'] in _STARTED]
+        for state in self.actions.values():
+            if state['actionStatus'] not in (*ENDED, *_STARTED):
+                state['actionStatus'] = 'FAILED'
+        return self.started_action
+
+    def end_action(self, halts: bool) -> None:
+        """Go on to the next action; halts: to none, and no further."""
+        self.todo.pop(0)
+        self.is_halted = halts
 
     def end_after(self, pose: Pose, distance_m: float) -> None:
         """Cut the order at the first node that is at least so far ahead, or at its next action."""
-        self._is_cancelled, self.horizon = True, ()
+        self.is_cancelled, self.horizon = True, ()
         left_m = distance_m + (self._legs[0][0].along_m(pose.x_m, pose.y_m) if self._legs else 0.0)
         for index, (leg, stop) in enumerate(self._legs):
             left_m -= leg.length_m
@@ -227,12 +239,31 @@ class ActiveOrder:
     @property
     def is_busy(self) -> bool:
         """Return whether the robot stays at its node, to turn or to do something."""
-        return bool(self.todo) or self.turning_at is not None
+        return bool(self.todo) or self.turning_at is not None or self.is_halted
+
+    @property
+    def has_motion_left(self) -> bool:
+        """Return whether the order lets the robot drive or turn now."""
+        return self.turning_at is not None or bool(self._legs) and not self.is_busy
+
+    @property
+    def started_action(self) -> Optional[Action]:
+        """Return the action that is RUNNING or PAUSED."""
+        if not self.todo:
+            return None
+        key, action = self.todo[0]
+        return action if self.actions[key]['actionStatus'] in _STARTED else None
+
+    @property
+    def is_action_paused(self) -> bool:
+        """Return whether the started action is PAUSED."""
+        return bool(self.todo) and self.actions[self.todo[0][0]]['actionStatus'] == 'PAUSED'
 
     @property
     def next_action(self) -> Optional[Action]:
         """Return what is to be done now, None while the robot drives or turns."""
-        return self.todo[0][1] if self.todo and self.turning_at is None else None
+        is_due = self.todo and self.turning_at is None and not self.is_halted
+        return self.todo[0][1] if is_due else None
 
     def base(self, body: Odometry, is_paused: bool = False) -> Base:
         """Return how far the robot may go now, without edges while it stays."""
@@ -240,7 +271,7 @@ class ActiveOrder:
         face, turning = None, self.turning_at
         if turning is not None and turning.yaw_rad is not None and not is_paused:
             face = Leg(body.pose.x_m, body.pose.y_m, None, turning.yaw_rad)
-        elif not (self.todo or is_paused):
+        elif not (self.is_busy or is_paused):
             for index, (leg, stop) in enumerate(self._legs):
                 if stop.is_backwards != self.is_backwards:
                     break

@@ -50,8 +50,9 @@ def warnings_of(state: State) -> Iterator[Condition]:
     shown = [one for one in state.errors if one.level != 'FATAL' and not one.is_late_cancel]
     for fault in shown[:_ERRORS_MAX]:
         stops = fault.level == 'CRITICAL' and bool(state.ahead) and not state.driving
-        yield Condition(1 if fault.level in ('WARNING', 'URGENT') else 2,
-                        f'reports {_described(fault)}', 'error' if stops else '')
+        is_minor = fault.level in ('WARNING', 'URGENT') or state.is_settled(fault)
+        yield Condition(1 if is_minor else 2, f'reports {_described(fault)}',
+                        'error' if stops else '')
 
 
 def stop_cause(conditions: Iterable[Condition]) -> Optional[Tuple[str, str]]:

@@ -93,7 +93,7 @@ class Diagnosis:
                             'restarted')
         for kind in ('startPause', 'stopPause', 'cancelOrder', 'stopCharging'):
             waits_s = session.instant.unheeded_s(kind, now_s)
-            if waits_s > OBEYS_S and not (kind == 'stopPause' and session.pause.is_resumed):
+            if waits_s > OBEYS_S and not self._has_done_what_it_can(kind):
                 yield Condition(2, f'has not obeyed {kind} for {waits_s:.0f} s', 'disobeys')
         if order.phase is Phase.REJECTED and now_s >= session.fallbacks.again_s:
             yield Condition(1, f'rejected an order ({order.refusal})', 'rejects')
@@ -109,6 +109,14 @@ class Diagnosis:
             yield Condition(2, f'may not enter the slow lane to {self._stops.slow_lane}: its '
                             f'factsheet does not list {words["maximum_speed"]}', 'speed')
         yield from self._unexplained()
+
+    def _has_done_what_it_can(self, kind: str) -> bool:
+        """Return whether an instant action has had its effect, or waits for a load action."""
+        session, state = self._session, self._session.tracker.state
+        if kind == 'stopPause':
+            return session.pause.is_resumed
+        return (kind in ('startPause', 'cancelOrder') and state is not None and not state.driving
+                and state.is_running(kind) and session.loads.is_running)
 
     def _unexplained(self) -> Iterator[Condition]:
         """Yield a standstill for which the vehicle reports no reason."""

@@ -16,16 +16,9 @@ from robot_swarm_orch.integrations.vda5050.dialects import Address
 from robot_swarm_orch.integrations.vda5050.json_fields import FAR_M, member, number, objects
 from robot_swarm_orch.integrations.vda5050.parameter_values import for_device
 from robot_swarm_orch.integrations.vda5050.released_base import Action
+from robot_swarm_orch.types import Pose
 from robot_swarm_orch.util.documents import Json
 
-# What versions before 3.0 call the types of errors.
-_EARLIER = {
-    'VALIDATION_FAILURE': 'validationError', 'START_NODE_OUT_OF_RANGE': 'noRouteError',
-    'UNSUPPORTED_PARAMETER': 'orderError', 'INVALID_ORDER_ACTION': 'orderError',
-    'UNKNOWN_MAP_ID': 'orderError', 'MOBILE_ROBOT_NOT_AVAILABLE': 'orderError',
-    'OTHER_ORDER_ACTIVE': 'orderUpdateError', 'SAME_ORDER_UPDATE_ID': 'orderUpdateError',
-    'OUTDATED_ORDER_UPDATE': 'orderUpdateError',
-    'ORDER_UPDATE_FOLLOWING_CANCEL': 'orderUpdateError', 'NO_ORDER_TO_CANCEL': 'noOrderToCancel'}
 # What a street may have that this robot can't follow.
 _CANT = ('trajectory', 'corridor')
 # Of an orientation on a street, differences up to this are none [rad].
@@ -38,18 +31,10 @@ HEADING_RAD = 0.03
 class OrderRefused(WireError):
     """An order or action that the robot does not take; `kind` is the error's type in 3.0."""
 
-    def __init__(self, kind: str, text: str):
-        """Say why."""
-        self.kind = kind
+    def __init__(self, kind: str, text: str, **references: str):
+        """Say why; references: to what was wrong, in addition to the ids of the order."""
+        self.kind, self.references = kind, references
         super().__init__(text)
-
-    def type_in(self, version: str) -> str:
-        """Return the error's type as a version of the standard has it."""
-        return self.kind if version == '3.0' else _EARLIER.get(self.kind, self.kind)
-
-    def level_in(self, version: str) -> str:
-        """Return the error's level as a version of the standard has it."""
-        return 'CRITICAL' if self.type_in(version) == 'UNSUPPORTED_PARAMETER' else 'WARNING'
 
 
 @dataclass(frozen=True)
@@ -128,7 +113,8 @@ def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, 
     where = member(node, 'nodePosition', dict, None)
     if where is None:
         raise OrderRefused('UNSUPPORTED_PARAMETER',
-                           f'{name} has no nodePosition, and this robot has no map of nodes')
+                           f'{name} has no nodePosition, and this robot has no map of nodes',
+                           parameter='order.nodes.nodePosition')
     if member(where, 'mapId', str) not in (map_id, ''):  # Mission Dispatch leaves it empty
         raise OrderRefused('UNKNOWN_MAP_ID', f'{name} is on map {where["mapId"]!r}, but the robot '
                            f'is on {map_id!r}')
@@ -140,16 +126,17 @@ def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, 
         for field in _CANT:
             if edge.get(field) and not (swerves and field == 'corridor'):
                 raise OrderRefused('UNSUPPORTED_PARAMETER', f'{field}: this robot drives straight '
-                                   'from node to node')
+                                   'from node to node', parameter=f'order.edges.{field}')
         if objects(edge, 'actions', ()):
             raise OrderRefused('INVALID_ORDER_ACTION', 'this robot does not support actions on '
-                               'edges: put actions at nodes')
+                               'edges: put actions at nodes', parameter='order.edges.actions')
         turned = number(edge, 'orientation', 0.0)
         is_backwards = reverses and abs(abs(turned) - pi) <= _ASKEW_RAD
         if edge.get('orientation') is not None and (edge.get('orientationType') == 'GLOBAL' or (
                 abs(turned) > _ASKEW_RAD and not is_backwards)):
             raise OrderRefused('UNSUPPORTED_PARAMETER', 'orientation: this robot only drives '
-                               'forward' + ' or backward' * reverses)
+                               'forward' + ' or backward' * reverses,
+                               parameter='order.edges.orientation')
         more = {'edge_id': member(edge, 'edgeId', str), 'is_backwards': is_backwards,
                 'edge_sequence': member(edge, 'sequenceId', int),
                 'speed_mps': number(edge, words['maximum_speed'], inf),
@@ -174,11 +161,13 @@ def _action(told: Mapping[str, Json], known: FrozenSet[str]) -> Action:
     action = action_of(told)
     if action.kind not in known:
         raise OrderRefused('INVALID_ORDER_ACTION', f'the action {action.kind!r} is not supported; '
-                           f'this robot supports {", ".join(sorted(known))}')
+                           f'this robot supports {", ".join(sorted(known))}',
+                           actionId=action.action_id)
     try:
         for_device(action)
     except WireError as error:
-        raise OrderRefused('INVALID_ORDER_ACTION', f'{action.kind}: {error}') from error
+        raise OrderRefused('INVALID_ORDER_ACTION', f'{action.kind}: {error}',
+                           actionId=action.action_id) from error
     return action
 
 
@@ -187,6 +176,14 @@ def action_of(told: Mapping[str, Json]) -> Action:
     return Action(member(told, 'actionType', str), member(told, 'actionId', str), tuple(
         (member(one, 'key', str), one.get('value'))
         for one in objects(told, 'actionParameters', ())))
+
+
+def pose_of(parameters: Mapping[str, Json]) -> Pose:
+    """Return the pose in the parameters of `initPosition`; WireError."""
+    pose = Pose(*(number(parameters, name) for name in ('x', 'y', 'theta')))
+    if max(abs(pose.x_m), abs(pose.y_m)) > FAR_M:
+        raise WireError('the position is out of range')
+    return pose
 
 
 def away_m(stop: Waypoint, x_m: float, y_m: float) -> float:

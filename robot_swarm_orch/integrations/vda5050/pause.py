@@ -7,6 +7,9 @@ The state cannot answer this: vehicles drop finished instant actions from it. Th
 is decided when it begins. A pause that a person began at the vehicle is never ended from here.
 The host keeps `is_ours` across restarts. Where it has nothing, the owner of a pause is guessed.
 
+A `startPause` is RUNNING, and `paused` false, until the vehicle has stopped and its action has
+paused or ended. However long that takes, the pause that follows is the fleet's.
+
 The field `paused` is optional. Without it, a vehicle is paused from a finished `startPause` to a
 finished `stopPause`, and each `startPause` is followed by a `stopPause`, confirmed or not.
 """
@@ -17,7 +20,7 @@ from math import inf
 from typing import Optional
 
 from robot_swarm_orch.integrations.vda5050.released_base import QUIET_S
-from robot_swarm_orch.integrations.vda5050.state import State
+from robot_swarm_orch.integrations.vda5050.state import ENDED, State
 
 PAUSE_PREFIX = 'swarm-pause-'
 """Prefix of the ids of `startPause`, by which a restarted process may recognize its pause."""
@@ -40,6 +43,8 @@ class Pause:
         self.owner, self._was_ours = Owner.NOBODY, was_ours
         self._state_s: Optional[float] = None
         self._is_requested = False  # a startPause may still take effect
+        self._awaits_pause = bool(was_ours)  # the vehicle has not paused since the last startPause
+        self._is_pausing = False    # and it lists that action as running
         self._requested_s = self._commanded_s = -inf
         self._is_resuming = False   # the last command was stopPause
         self._is_reported = False   # a state has had the field `paused`
@@ -64,9 +69,17 @@ class Pause:
 
     def observe(self, state: State, now_s: float) -> None:
         """Follow the `paused` field of a state."""
+        self._awaits_pause = self._awaits_pause and not state.paused
+        self._is_pausing = self._awaits_pause and any(
+            action.status not in ENDED and (
+                action.kind == 'startPause' or action_id.startswith(PAUSE_PREFIX))
+            for action_id, action in state.actions.items())
+        if self._is_pausing:
+            self._is_requested, self._requested_s = True, now_s
         if not state.paused:
             self.owner = Owner.NOBODY
             self._is_requested = self._is_requested and now_s - self._requested_s < QUIET_S
+            self._awaits_pause = self._awaits_pause and self._is_requested
         elif self._state_s is None and self._was_ours is not None:
             self.owner = Owner.FLEET if self._was_ours else Owner.OTHER
         elif self._state_s is None:
@@ -85,9 +98,9 @@ class Pause:
         self._is_resuming = self._is_resuming and not must_stop
         if must_stop and self.owner == Owner.NOBODY:
             self._is_requested, self._requested_s, self._commanded_s = True, now_s, now_s
-            self._owes_resume = not self._is_reported
+            self._awaits_pause, self._owes_resume = True, not self._is_reported
             return 'startPause'
-        if not must_stop and (self.owner == Owner.FLEET or self._owes_resume):
+        if not must_stop and (self.owner == Owner.FLEET or self._owes_resume or self._is_pausing):
             self._commanded_s, self._is_resuming = now_s, True
             return 'stopPause'
         return ''

@@ -69,11 +69,6 @@ class PayloadClient:
         return (newest is not None and newest.action == LoadAction.CHARGE and self.is_working
                 and reading is not None and reading.action_id == newest.action_id)
 
-    def stop_charging(self) -> None:
-        """Let the charger go."""
-        if self._newest is not None and self.is_charging:
-            self.cancel(self._newest.action_id)
-
     # -- what is said of it ---------------------------------------------------------------------
 
     @property

@@ -3,47 +3,55 @@
 """
 A robot under a VDA 5050 master control: receives orders, runs actions, reports its state.
 
-Whoever runs it hands it messages (`hear`), tells it each `config.tick_s` where its body is
-(`look`), drives as far as `errand.base` says, and sends what it says (`tell`).
+Its host passes it each message (`hear`) and, every `config.tick_s`, its odometry (`look`). The
+host drives along `errand.base` unless the robot `is_held`, and publishes what `tell` returns.
+
+This class connects the parts. Read `reporting_rules.py` first, then `active_order.py`,
+`instant_action_runner.py`, `device_actions.py`, `error_list.py` and `state_publisher.py`.
 """
 
 from datetime import datetime
-from itertools import islice
-import json
-from math import inf
-from typing import Callable, Dict, FrozenSet, List, Optional, Tuple
+from math import hypot, inf, nan
+from typing import Dict, FrozenSet, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.integrations.vda5050.active_order import ActiveOrder
-from robot_swarm_orch.integrations.vda5050.device_ids import DeviceIds
+from robot_swarm_orch.integrations.vda5050.device_actions import DeviceActions
 from robot_swarm_orch.integrations.vda5050.dialects import Address
-from robot_swarm_orch.integrations.vda5050.json_fields import objects, opened
-from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage, write
+from robot_swarm_orch.integrations.vda5050.error_list import ErrorList
+from robot_swarm_orch.integrations.vda5050.instant_action_runner import InstantActionRunner
+from robot_swarm_orch.integrations.vda5050.json_fields import opened
+from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.integrations.vda5050.operating_modes import mode_rules, ModeRules
 from robot_swarm_orch.integrations.vda5050.options import ACTIONS
-from robot_swarm_orch.integrations.vda5050.orders import (
-    action_of, order_of, OrderRefused, Waypoint)
-from robot_swarm_orch.integrations.vda5050.parameter_values import for_device
+from robot_swarm_orch.integrations.vda5050.orders import order_of, OrderRefused, Waypoint
 from robot_swarm_orch.integrations.vda5050.released_base import Action
+from robot_swarm_orch.integrations.vda5050.reporting_rules import (
+    ACTION_RULES, ActionRule, CUSTOM_ACTION, Facts, Progress, Until)
 from robot_swarm_orch.integrations.vda5050.settings import RobotType
-from robot_swarm_orch.integrations.vda5050.state import CONTROLLED, ENDED
-from robot_swarm_orch.integrations.vda5050.state_messages import factsheet, state_words
-from robot_swarm_orch.types import LoadAction, LoadRequest, LoadStatus, Odometry
+from robot_swarm_orch.integrations.vda5050.state import CLEARING, ENDED, INTERVENED
+from robot_swarm_orch.integrations.vda5050.state_messages import factsheet, is_driving, state_words
+from robot_swarm_orch.integrations.vda5050.state_publisher import StatePublisher
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadStatus, Odometry, Pose
 from robot_swarm_orch.util.documents import Document
 
-# A state follows the one before no sooner than this, and no later than that [s].
-_STATE_MIN_S, _STATE_MAX_S = 0.1, 30.0
-# The state lists no more instant actions than this; the oldest that has ended goes first.
-_INSTANT_MAX = 200
-# Instant actions that are carried out whenever they come, since a repeat does no harm.
-_IDEMPOTENT = frozenset(('startPause', 'stopPause', 'stateRequest', 'factsheetRequest',
-                         'stopCharging', 'clearInstantActions'))
-_INVALID_INSTANT = 'INVALID_INSTANT_ACTION'
+# Localization refines a given pose at once, so that pose counts as taken within this [m; rad].
+_GIVEN_POSE_M, _GIVEN_POSE_RAD = 0.25, 0.25
+# A robot that a person has moved further than this has left its last node [m].
+_MOVED_BY_HAND_M = 0.5
+_RUNNING = Progress('RUNNING')
 
 
 class VdaRobot:
-    """One robot as a master control sees it, without its body."""
+    """
+    One robot as a master control sees it, without its body.
+
+    The host sets `battery`, `charging`, `emergency_stop`, `field_violation`, `is_localized` and
+    `complaints`. `paused` is the request for a pause, by `startPause` or by a button.
+    """
 
     also_instant: FrozenSet[str] = frozenset()  # load actions that may be instant actions too
     reverses = False  # it drives edges whose orientation is pi
@@ -52,142 +60,179 @@ class VdaRobot:
 
     def __init__(self, address: Address, config: RobotConfig, map_id: str, device: PayloadDriver,
                  visualization_s: float = inf):
-        """Stand without an order; visualization_s: how often it says where it is."""
+        """Start without an order; visualization_s: the period of that topic."""
         self.address, self.config, self.map_id, self.device = address, config, map_id, device
-        self.errand = ActiveOrder(config, address.version)
         self.type = RobotType()  # for the factsheet
-        self._device_ids = DeviceIds()
-        self._rests_s = inf      # since when it has stood where an action is due
-        self._device_id = ''     # of the action that the device was asked for last
         self.load_actions = {kind: action for action, kind in ACTIONS.items()}  # by its names
+        self.errand = ActiveOrder(config, address.version)
+        self.instant_actions = InstantActionRunner(self)
+        self.error_list = ErrorList(address.version)
+        self.device_actions = DeviceActions(device)
+        self.publisher = StatePublisher(address, visualization_s)
         self.paused, self.mode = False, 'AUTOMATIC'
-        self.battery, self.charging = 0.8, False
+        self.battery, self.charging = nan, False
         self.emergency_stop, self.field_violation, self.is_localized = 'NONE', False, True
         self.body: Optional[Odometry] = None
-        self.instant: Dict[str, Document] = {}
-        self.errors: List[Document] = []   # of rejected messages: one per type, newest first
-        self.complaints: List[Document] = []  # what else is wrong with it now
-        self._ending: List[Document] = []  # cancellations that are under way
-        self._headers: Dict[str, int] = {}
-        self._told: Optional[str] = None
-        self._told_s, self._seen_s, self._visualization_s = -inf, -inf, visualization_s
-        self._is_asked = self._is_asked_for_sheet = self._is_online = False
+        self.complaints: List[Document] = []  # errors that last as long as their cause
+        self.now_s = 0.0
+        self._moved_s = -inf       # when the base last moved, or was allowed to
+        self._action_due_s = inf   # since when it has been stopped where an action is due
+        self._has_paused = False   # the requested pause has taken effect
+        self._is_charge_running = False  # its `startCharging` has finished, and the device works
+        self._manual_from: Optional[Pose] = None   # where a person took over
+        self._cleared_ahead: List[Waypoint] = []   # of the order that a mode has cleared
 
-    # What it hears
+    # Conditions
 
-    def hear(self, topic: str, payload: bytes) -> None:
-        """Take in an order or instant actions; what can't be taken is told as an error."""
-        told: Document = {}
-        try:
-            told = opened(payload, self.address)
-            if topic == self.address.topic('order'):
-                self._hear_order(told)
-            elif topic == self.address.topic('instantActions'):
-                self._hear_instant_actions(told)
-        except OrderRefused as error:
-            self._refuse(told, error)
-        except WireError as error:
-            self._refuse(told, OrderRefused('VALIDATION_FAILURE', str(error)))
-
-    def _hear_instant_actions(self, told: Document) -> None:
-        # Drafts of 2.0, and master controls that follow them, have another name for the list.
-        name = 'instantActions' if told.get('actions') is None and (
-            'instantActions' in told) else 'actions'
-        for action in map(action_of, objects(told, name)):
-            known = self.instant.get(action.action_id, {}).get('actionType')
-            if known != action.kind or action.kind in _IDEMPOTENT:
-                self._act(action)
-                self._drop_ended(len(self.instant) - _INSTANT_MAX)
-
-    def _drop_ended(self, count: int) -> None:
-        """Remove up to `count` of the oldest instant actions that have ended."""
-        ended = (key for key, told in self.instant.items() if told['actionStatus'] in ENDED)
-        for key in list(islice(ended, max(0, count))):
-            del self.instant[key]
+    @property
+    def _mode_rules(self) -> ModeRules:
+        return mode_rules(self.address.version, self.mode)
 
     @property
     def takes_orders(self) -> bool:
         """Return whether its operating mode allows orders."""
-        return self.mode in CONTROLLED
+        return self._mode_rules.takes_orders
 
-    def _hear_order(self, told: Document) -> None:
+    @property
+    def is_held(self) -> bool:
+        """Return whether the robot must neither drive nor start an action."""
+        if (self.paused or self.emergency_stop != 'NONE' or not self.is_localized
+                or not self._mode_rules.drives):
+            return True
+        # A new order waits until the robot has stopped for the old one, and knows its position.
+        instant = self.instant_actions
+        return (instant.has_unfinished(self.address.dialect['init_position'])
+                or instant.has_unfinished('cancelOrder') and not self.errand.is_cancelled)
+
+    @property
+    def _may_act(self) -> bool:
+        """Return whether the payload device may be asked to start an action."""
+        return not self.is_held
+
+    @property
+    def _is_at_rest(self) -> bool:
+        # A velocity that was commanded before a stop may still move the base.
+        return self.now_s - self._moved_s >= self.config.react_s
+
+    @property
+    def _is_still(self) -> bool:
+        started = self.errand.started_action
+        return self._is_at_rest and (started is None or not self.rule_of(started.kind).moves
+                                     or self.errand.is_action_paused)
+
+    @property
+    def is_driving(self) -> bool:
+        """Return whether the base is known to move."""
+        return self.is_localized and self.body is not None and is_driving(self.body)
+
+    def is_at(self, pose: Pose) -> bool:
+        """Return whether the robot is localized at a pose."""
+        if self.body is None or not self.is_localized:
+            return False
+        return (_distance_m(self.body.pose, pose) <= _GIVEN_POSE_M
+                and abs(wrap_rad(self.body.pose.yaw_rad - pose.yaw_rad)) <= _GIVEN_POSE_RAD)
+
+    def facts(self, reading: Optional[LoadReading] = None) -> Facts:
+        """Return what decides whether an action has finished."""
+        return Facts(
+            is_at_rest=self._is_at_rest, is_still=self._is_still,
+            is_resuming=self.errand.is_action_paused and self._may_act,
+            is_order_cleared=self.errand.is_idle or not self.errand.is_cancelled,
+            is_charging=self.charging, is_charge_starting=self._is_charge_starting,
+            is_carrying=self.device_actions.carries(reading))
+
+    @property
+    def _is_charge_starting(self) -> bool:
+        started = self.errand.started_action
+        return started is not None and self.load_actions.get(started.kind) == LoadAction.CHARGE
+
+    def rule_of(self, kind: str) -> ActionRule:
+        """Return the rule of an action on a node, which may have the maker's own name."""
+        if kind in self.load_actions:
+            return ACTION_RULES[ACTIONS[self.load_actions[kind]]]
+        return ACTION_RULES[kind] if kind == 'waitForTrigger' else CUSTOM_ACTION
+
+    # Orders
+
+    def hear(self, topic: str, payload: bytes) -> None:
+        """Receive an order or instant actions; what is rejected becomes an error."""
+        message: Document = {}
+        is_instant = topic == self.address.topic('instantActions')
+        try:
+            message = opened(payload, self.address)
+            if is_instant:
+                self._hear_instant_actions(message)
+            elif topic == self.address.topic('order'):
+                self._hear_order(message)
+        except OrderRefused as error:
+            self._refuse(message, error)
+        except WireError as error:
+            self._refuse(message, self._malformed(error, is_instant))
+
+    def _hear_instant_actions(self, message: Document) -> None:
+        self.instant_actions.receive(message)
+
+    def _malformed(self, error: WireError, is_instant: bool) -> OrderRefused:
+        has_own_type = is_instant and self.address.version == '3.0'
+        return OrderRefused('INVALID_INSTANT_ACTION' if has_own_type else 'VALIDATION_FAILURE',
+                            str(error))
+
+    def _hear_order(self, message: Document) -> None:
         if not self.takes_orders:
             raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', f'its mode is {self.mode}')
-        order = order_of(told, self.address, self.map_id,
+        order = order_of(message, self.address, self.map_id,
                          frozenset((*self.load_actions, *self.config.tools)), self.reverses,
                          self.swerves)
-        if self.body is None:
+        is_new = order.order_id != self.errand.order_id
+        if self.body is None or is_new and not self.is_localized:
             raise OrderRefused('START_NODE_OUT_OF_RANGE', 'the robot is not localized')
-        before = self.errand.order_id
-        if self.errand.hear(order, self.body.pose):
-            self._clear_errors(lambda kind: kind != _INVALID_INSTANT)
-        if order.order_id != before:
+        if not self.errand.hear(order, self.body.pose):
+            return
+        self.error_list.clear(Until.NEW_ORDER if is_new else Until.ORDER_UPDATE)
+        if is_new:
+            self._cleared_ahead = []
             if self.charging:
                 self.stop_charging()
             if not self.address.dialect['clear_actions']:
-                self._drop_ended(len(self.instant))
+                self.instant_actions.drop_ended()
 
-    def _refuse(self, told: Document, error: OrderRefused) -> None:
-        """Tell the master what it said that can't be taken."""
-        self._report(error, {name: told[name] for name in ('orderId', 'orderUpdateId')
-                             if name in told})
+    def _refuse(self, message: Document, error: OrderRefused) -> None:
+        """Report why a message was rejected."""
+        ids: Document = {name: message[name] for name in ('orderId', 'orderUpdateId')
+                         if name in message}
+        self.error_list.report(error.kind, str(error), {**ids, **error.references})
 
-    def _report(self, error: OrderRefused, about: Document) -> None:
-        """List an error in the state, in place of an earlier one of its type."""
-        version = self.address.version
-        self._clear_errors(lambda kind: kind == error.type_in(version))
-        self.errors.insert(0, {
-            'errorType': error.type_in(version), 'errorLevel': error.level_in(version),
-            'errorDescription': str(error)[:500], 'errorReferences': [
-                {'referenceKey': name, 'referenceValue': str(value)[:256]}
-                for name, value in about.items()]})
+    def cancel(self, order_id: object = None) -> Progress:
+        """Begin to cancel the order; return the status of the action that asks for it."""
+        errand = self.errand
+        if errand.is_idle or errand.is_cancelled or order_id not in (None, errand.order_id):
+            return Progress('FAILED', 'no such order is active', is_fault=True)
+        self._clear_order()
+        return _RUNNING
 
-    def _clear_errors(self, has_ended: Callable[[str], bool]) -> None:
-        self.errors = [one for one in self.errors if not has_ended(one['errorType'])]
+    def _clear_order(self) -> None:
+        if self.errand.cancel() is not None:
+            self.device_actions.cancel(self.now_s)
 
-    def _act(self, action: Action) -> None:
-        """Carry out an instant action."""
-        kind, status = action.kind, 'FINISHED'
-        told = self.instant[action.action_id] = {
-            'actionId': action.action_id, 'actionType': kind, 'actionStatus': 'RUNNING'}
-        about = {'actionId': action.action_id}
-        self._clear_errors(lambda listed: listed == _INVALID_INSTANT)
-        if kind in ('startPause', 'stopPause'):
-            self.paused = kind == 'startPause'
-        elif kind == 'stateRequest':
-            self._is_asked = True
-        elif kind == 'factsheetRequest':
-            self._is_asked_for_sheet = True
-        elif kind == 'stopCharging':
-            self.stop_charging()
-        elif kind == 'startCharging':
-            status = 'FINISHED' if self.start_charging() else 'FAILED'
-        elif kind == 'clearInstantActions':
-            self._drop_ended(len(self.instant))
-        elif kind == 'cancelOrder':
-            status = self.cancel(told, dict(action.parameters).get('orderId'))
-            if status == 'FAILED':
-                self._report(OrderRefused('NO_ORDER_TO_CANCEL', 'no such order is active'), about)
-        elif kind == self.address.dialect['init_position']:
-            status = 'FINISHED' if self.put(dict(action.parameters)) else 'FAILED'
-        else:
-            status = 'FAILED'
-            if self.address.version == '3.0':
-                self._report(OrderRefused(_INVALID_INSTANT, f'{kind} is not supported'), about)
-        told['actionStatus'] = status
+    def set_mode(self, mode: str) -> None:
+        """Enter an operating mode; most of those in which a person takes over clear the order."""
+        if mode == self.mode:
+            return
+        self.mode, self._manual_from = mode, None
+        rules = self._mode_rules
+        if rules.clears_order and not self.errand.is_idle:
+            self._cleared_ahead = self._cleared_ahead or self.errand.ahead
+            self._clear_order()
+        if rules.forgets_node:
+            self.errand.last_node = ''
+        if rules.takes_orders:
+            self._cleared_ahead = []
+            self.error_list.clear(Until.MODE_TAKES_ORDERS)
 
-    def cancel(self, told: Document, order_id: object = None) -> str:
-        """Begin to forget the order; return the status of the action that asks for it."""
-        if self.errand.is_idle or order_id not in (None, self.errand.order_id):
-            return 'FAILED'
-        running = self.errand.cancel()
-        if running is not None:
-            self.device.cancel(self._device_id)
-        self._ending.append(told)
-        return 'RUNNING'
+    # What instant actions start
 
     def put(self, where: Document) -> bool:
-        """Take a master's word for where the robot is; return whether that can be done."""
+        """Begin to take the position that `initPosition` gives; return whether the robot can."""
         return False
 
     def start_charging(self) -> bool:
@@ -195,106 +240,135 @@ class VdaRobot:
         return False
 
     def stop_charging(self) -> None:
-        """End charging."""
-        self.charging = False
+        """Begin to end a charge, also one that is only starting."""
+        if self._is_charge_running or self._is_charge_starting:
+            self.device_actions.cancel(self.now_s)
 
-    # What it does
+    # Each tick
 
     def look(self, body: Odometry, now_s: float) -> None:
         """Take in where the body is, and go on with what is to be done there."""
-        self.body = body
-        for stop in self.errand.look(body):
+        errand = self.errand
+        self.body, self.now_s = body, now_s
+        for stop in errand.look(body):
             self.passed(stop, now_s)
-        stands = abs(body.motion.speed_mps) < STILL_MPS
-        action = self.errand.next_action
-        self._rests_s = min(self._rests_s, now_s) if action is not None and stands else inf
-        # A velocity that was commanded before the arrival may still move the base.
-        if action is not None and now_s - self._rests_s >= self.config.react_s:
-            self._work(action, self.errand.actions[self.errand.todo[0][0]])
-        if self._ending and stands and self.errand.is_idle:
-            for told in self._ending:
-                told['actionStatus'] = 'FINISHED'
-            self._ending.clear()
+        if is_driving(body) or errand.has_motion_left and not self.is_held:
+            self._moved_s = now_s
+        if self.mode == 'MANUAL' and self.address.version == '3.0':
+            self._manual_from = self._manual_from or body.pose
+            if _distance_m(body.pose, self._manual_from) > _MOVED_BY_HAND_M:
+                errand.last_node = ''
+        is_due = errand.next_action is not None and abs(body.motion.speed_mps) < STILL_MPS
+        self._action_due_s = min(self._action_due_s, now_s) if is_due else inf
+        self.follow_device(now_s)
+
+    def follow_device(self, now_s: float) -> None:
+        """Go on with the order's actions. `look` does so too; this needs no odometry."""
+        errand, action, self.now_s = self.errand, self.errand.next_action, now_s
+        if self._is_charge_running:
+            self._follow_charge()
+        if action is not None:
+            state = errand.actions[errand.todo[0][0]]
+            if state['actionStatus'] != 'WAITING' or self._may_start_action:
+                self._run_action(action, state)
 
     def passed(self, stop: Waypoint, now_s: float) -> None:
         """Note that a waypoint lies behind the robot."""
         self.errand.last_node, self.errand.last_sequence = stop.node_id, stop.sequence
 
-    def _work(self, action: Action, told: Document) -> None:
-        """Go on with an action at the node where the robot stands."""
-        load_action = self.load_actions.get(action.kind, LoadAction.ACT)
-        if told['actionStatus'] == 'WAITING':
-            place, parameters = for_device(action)
-            self._device_id = self._device_ids.new(
-                action.action_id, (self.errand.order_id, self.errand.todo[0][0]), load_action,
-                self.device.reading())
-            self.device.request(LoadRequest(
-                self._device_id, load_action, '', place,
-                action.kind if load_action == LoadAction.ACT else '', parameters))
-            told['actionStatus'] = 'RUNNING'
-        else:
-            reading = self.device.reading()
-            if reading is None or reading.action_id != self._device_id:
-                return
-            begins = load_action == LoadAction.CHARGE and reading.status == LoadStatus.RUNNING
-            if reading.status == LoadStatus.DONE or begins:
-                told['actionStatus'] = 'FINISHED'
-                if reading.reason:
-                    told[self.address.dialect['result']] = reading.reason
-            elif reading.status in (LoadStatus.FAILED, LoadStatus.CANCELLED):
-                told['actionStatus'] = 'FAILED'
-                told[self.address.dialect['result']] = reading.reason
-        if told['actionStatus'] in ENDED:
-            self.errand.todo.pop(0)
+    @property
+    def _may_start_action(self) -> bool:
+        # A velocity that was commanded before the arrival may still move the base.
+        return (self.now_s - self._action_due_s >= self.config.react_s and self._may_act
+                and not self._is_charge_running)
 
-    # What it says
+    def _run_action(self, action: Action, state: Document) -> None:
+        """Go on with the action at the node where the robot is stopped."""
+        rule, progress = self.rule_of(action.kind), self._work(action, state)
+        state['actionStatus'] = progress.status
+        if progress.status in ENDED:
+            self.errand.end_action(halts=progress.is_fault and rule.halts_order)
+            self._report_result(state, rule, progress)
+
+    def _report_result(self, state: Document, rule: ActionRule, progress: Progress) -> None:
+        if progress.result:
+            state[self.address.dialect['result']] = progress.result
+        self.error_list.follow_action(state, rule, progress, 'order')
+
+    def _work(self, action: Action, state: Document) -> Progress:
+        """Start an action that is WAITING, or follow it; return its status."""
+        errand, load_action = self.errand, self.load_actions.get(action.kind, LoadAction.ACT)
+        if state['actionStatus'] == 'WAITING':
+            self.device_actions.start(action, load_action, (errand.order_id, errand.todo[0][0]))
+            return _RUNNING
+        reading = self.device.reading()
+        progress = self.device_actions.progress(
+            reading, self.rule_of(action.kind), self.facts(reading), not self._may_act,
+            self.now_s)
+        self._is_charge_running = load_action == LoadAction.CHARGE and (
+            progress.status == 'FINISHED')
+        return progress
+
+    def _follow_charge(self) -> None:
+        """Report a charge that fails after its `startCharging` has finished."""
+        reading = self.device.reading()
+        status = self.device_actions.charge_status(reading)
+        self._is_charge_running = status is not None and status.is_active
+        if reading is not None and status == LoadStatus.FAILED:
+            self.error_list.report('CHARGING_FAILED', f'charging failed: {reading.reason}',
+                                   {'actionId': self.device_actions.action_id, 'topic': 'order'})
+
+    def _follow_pause(self) -> None:
+        """Note when a pause has taken effect. One by a button has no action to announce it."""
+        self._has_paused = self.paused and (
+            self._has_paused or not self.instant_actions.has_unfinished('startPause'))
+
+    # What it reports
+
+    @property
+    def instant(self) -> Dict[str, Document]:
+        """Return the states of the instant actions, by id."""
+        return self.instant_actions.states
+
+    @property
+    def reports_paused(self) -> bool:
+        """Return the state's `paused`."""
+        return self.paused and self._has_paused
+
+    @property
+    def reported_mode(self) -> str:
+        """Return the mode; in 3.0, one that clears the order only after its actions have ended."""
+        is_clearing = self.mode in CLEARING and self.errand.started_action is not None
+        return INTERVENED if is_clearing and self.address.version == '3.0' else self.mode
 
     @property
     def ahead(self) -> List[Waypoint]:
-        """Return the waypoints that the master is told it has not passed."""
-        return self.errand.ahead
+        """Return the waypoints that the state lists as not passed."""
+        return self._cleared_ahead if self.reported_mode != self.mode else self.errand.ahead
 
     def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:
-        """Return what it says now: its state when something changed, else when it is time."""
-        letters = []
-        if not self._is_online:
-            self._is_online = True
-            letters.append(self._letter('connection', {'connectionState': 'ONLINE'}, utc, 1))
-        if self._is_asked_for_sheet:
-            self._is_asked_for_sheet = False
-            letters.append(self._letter('factsheet', factsheet(self), utc))
-        words = self.address.dialect
-        state = state_words(self)
-        is_localized = state[words['position']][words['localized']]
-        news = json.dumps({**state, words['position']: is_localized, 'velocity': 0,
-                           words['power']: self.charging})
-        if self._is_state_due(news != self._told, now_s - self._told_s):
-            self._told, self._told_s, self._is_asked = news, now_s, False
-            letters.append(self._letter('state', state, utc))
-        if self.body is not None and now_s - self._seen_s >= self._visualization_s:
-            self._seen_s = now_s
-            letters.append(self._letter('visualization', {
-                words['position']: state[words['position']], 'velocity': state['velocity'],
-                'referenceStateHeaderId': self._headers.get('state', 0)}, utc))
-        return letters
+        """Return the messages to publish now."""
+        self.now_s = now_s
+        self.instant_actions.update()
+        self._follow_pause()
+        return self.publisher.due(state_words(self), self._factsheet, self.body is not None,
+                                  now_s, utc)
 
-    def _is_state_due(self, is_new: bool, since_s: float) -> bool:
-        return is_new and since_s >= _STATE_MIN_S or self._is_asked or since_s >= _STATE_MAX_S
+    def _factsheet(self) -> Document:
+        return factsheet(self)
 
     def go_offline(self) -> None:
-        """Say that it is there when it is heard next."""
-        self._is_online = False
+        """Publish ONLINE again with the next message."""
+        self.publisher.is_online = False
 
     def last_word(self, utc: datetime) -> MqttMessage:
-        """Return what it says before it leaves the broker by its own will."""
-        return self._letter('connection', {'connectionState': 'OFFLINE'}, utc, 1)
+        """Return what it publishes before it disconnects from the broker."""
+        return self.publisher.connection('OFFLINE', utc)
 
     def last_will(self, utc: datetime) -> MqttMessage:
-        """Return what the broker says when it loses the robot."""
-        return self._letter('connection', {
-            'connectionState': self.address.dialect['broken']}, utc, 1)
+        """Return what the broker publishes when it loses the robot."""
+        return self.publisher.connection(self.address.dialect['broken'], utc)
 
-    def _letter(self, kind: str, told: Document, utc: datetime, qos: int = 0) -> MqttMessage:
-        number = self._headers[kind] = self._headers.get(kind, -1) + 1
-        return write(self.address, kind, number, told, utc, qos, kind in (
-            'connection', 'factsheet'))
+
+def _distance_m(one: Pose, other: Pose) -> float:
+    return hypot(one.x_m - other.x_m, one.y_m - other.y_m)

@@ -136,6 +136,15 @@ class State:
         return not self.ahead and not self.driving and all(
             one.status in ENDED or one.kind in ASIDE for one in self.actions.values())
 
+    def is_running(self, kind: str) -> bool:
+        """Return whether an action of a type is listed, and has not ended."""
+        return any(one.kind == kind and one.status not in ENDED for one in self.actions.values())
+
+    def is_settled(self, fault: Fault) -> bool:
+        """Return whether an error only recalls an action that has failed, of an ended order."""
+        action = self.actions.get(fault.reference('actionId'))
+        return action is not None and action.status == 'FAILED' and self.is_idle
+
     @cached_property
     def is_disabled(self) -> bool:
         """Return whether the vehicle takes no order until a person has seen to it."""
@@ -174,6 +183,9 @@ def state_of(told: Mapping[str, Json], address: Address) -> State:
     first = loads[0] if loads and isinstance(loads[0], dict) else {}
     power, safety = member(told, words['power'], dict, {}), member(told, 'safetyState', dict, {})
     charge = number(power, words['charge'], nan) / 100.0
+    errors = tuple(map(_fault, objects(told, 'errors', ())))
+    if any(fault.plain_kind == 'batteryunknown' for fault in errors):  # as native robots report it
+        charge = nan
     return State(
         order_id=member(told, 'orderId', str), update_id=member(told, 'orderUpdateId', int),
         last_node=member(told, 'lastNodeId', str),
@@ -190,7 +202,7 @@ def state_of(told: Mapping[str, Json], address: Address) -> State:
         emergency_stop=member(safety, words['emergency_stop'], str, 'NONE'),
         field_violation=member(safety, 'fieldViolation', bool, False),
         wants_base=member(told, 'newBaseRequest', bool, False),
-        errors=tuple(map(_fault, objects(told, 'errors', ()))),
+        errors=errors,
         has_horizon=any(not node['released'] for node in nodes),
         reports_pause=told.get('paused') is not None)
 

@@ -24,19 +24,22 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
-from robot_swarm_orch.edge.safety import clamp, Limiter, Situation
+from robot_swarm_orch.edge.safety import clamp, is_fresh, Limiter, Situation
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.edge.words import explained
 from robot_swarm_orch.integrations.vda5050.dialects import Address
+from robot_swarm_orch.integrations.vda5050.error_list import error_entry
+from robot_swarm_orch.integrations.vda5050.orders import pose_of
 from robot_swarm_orch.integrations.vda5050.payload_client import PayloadClient
 from robot_swarm_orch.integrations.vda5050.robot import VdaRobot
 from robot_swarm_orch.types import (
     Counters, Mode, Motion, Odometry, Pose, Reason, Safety, STANDSTILL)
-from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.util.documents import Document
 
-# For what reasons a robot that stands needs somebody, and what the standard calls the worst.
+# The reasons for a stop that the master control gets as errors.
 _NEEDS_HELP = frozenset((Reason.POSE, Reason.STALE_ODOM, Reason.STALE_SCAN, Reason.STALE_CAMERA,
                          Reason.RIVAL, Reason.EMERGENCY, Reason.INACTIVE))
+_ON_PURPOSE = (Reason.EMERGENCY, Reason.INACTIVE)  # these are no faults, so only warnings
 
 
 class VehicleAgent(VdaRobot):
@@ -85,19 +88,22 @@ class VehicleAgent(VdaRobot):
             self.latch.hear(stop)
         self.hands.hear(inputs.load)
         self.charging = self.hands.is_charging
+        self.battery = inputs.battery
         self._choose_mode(inputs)
+        self._check_localization(inputs)
         self._update_gate(inputs)
         seen, body, wanted, base = inputs.odometry, None, STANDSTILL, None
         if seen is not None:
             body = self.reckoner.at(seen, inputs.control_s)
-            self.battery = inputs.battery if isfinite(inputs.battery) else self.battery
             self.look(seen, inputs.now_s)
-            base = self.errand.base(body, self.paused or self.charging)
+            base = self.errand.base(body, self.is_held or self.charging)
             wanted = self.driver.drive(body, base, min(
                 self.limiter.config.speed_mps, base.speed_mps(
                     body.pose.x_m, body.pose.y_m, self.config.brake_mps2)))
             most = self.errand.rate_radps
             wanted = replace(wanted, yaw_rate_radps=max(-most, min(most, wanted.yaw_rate_radps)))
+        else:
+            self.follow_device(inputs.now_s)
         changed = self._judge(inputs, body, base, wanted)
         motion = clamp(wanted, self.safety)
         self.reckoner.sent(inputs.control_s, motion)
@@ -113,15 +119,22 @@ class VehicleAgent(VdaRobot):
             has_lease=inputs.now_s < self.clock.until_s or self.config.finish_base,
             is_paused=self.paused, pauses_action=self.paused))
 
+    @property
+    def _may_act(self) -> bool:
+        return self.gate.is_open and not self.is_held
+
     def _choose_mode(self, inputs: Inputs) -> None:
-        """Follow the person's switch; who takes over ends the order, as the standard has it."""
-        mode = 'MANUAL' if inputs.manual else 'AUTOMATIC'
-        if mode != self.mode:
-            self.mode = mode
-            self.book.mode = Mode[mode]
-            if inputs.manual and not self.errand.is_idle:
-                self.cancel({})
-            self._clear_errors(lambda kind: kind == 'MOBILE_ROBOT_NOT_AVAILABLE')
+        """Follow the switch by which a person takes over."""
+        self.book.mode = Mode.MANUAL if inputs.manual else Mode.AUTOMATIC
+        self.set_mode(self.book.mode.name)
+
+    def _check_localization(self, inputs: Inputs) -> None:
+        """Judge the pose by itself: the limiter names only its first reason to stop."""
+        seen = inputs.odometry
+        self.is_localized = (
+            seen is not None and seen.pose_error_m <= self.config.position_error_m
+            and isfinite(seen.pose.x_m + seen.pose.y_m + seen.pose.yaw_rad)
+            and is_fresh(inputs.control_s - seen.taken_s, self.config.odometry_stale_s))
 
     def _judge(self, inputs: Inputs, body: Optional[Odometry], base: Optional[Base],
                wanted: Motion) -> Optional[Safety]:
@@ -137,7 +150,6 @@ class VehicleAgent(VdaRobot):
             if seen.pose_error_m > self.config.position_error_m:
                 s.mode = Mode.LOST
         self.safety = safety = self.reckoner.dead_band.end_approach(self.limiter.limit(s))
-        self.is_localized = safety.reason not in (Reason.POSE, Reason.STALE_ODOM)
         self.field_violation = safety.stopped and safety.reason == Reason.SCAN
         if (safety.reason, safety.stopped) == self._last:
             return None
@@ -145,28 +157,20 @@ class VehicleAgent(VdaRobot):
         safety = explained(safety, s, self.config, self.clock, self.runner)
         if safety.reason == Reason.LEASE:
             safety = replace(safety, detail='no MQTT broker')
-        self.complaints = [{
-            'errorType': f'robotStands{safety.reason.name.title().replace("_", "")}',
-            'errorLevel': 'WARNING', 'errorDescription': safety.detail,
-            'errorReferences': []}] if safety.stopped and safety.reason in _NEEDS_HELP else []
-        if self.address.version == '3.0' and not self.is_localized:
-            self.complaints.append({'errorType': 'LOCALIZATION_ERROR', 'errorLevel': 'FATAL',
-                                    'errorDescription': safety.detail, 'errorReferences': []})
+        self.complaints = self._errors_of(safety)
         return safety
 
-    # -- what a master may ask for besides ------------------------------------------------------
+    def _errors_of(self, safety: Safety) -> List[Document]:
+        """Return the error of a robot that is stopped for a reason that needs a person."""
+        if not (safety.stopped and safety.reason in _NEEDS_HELP):
+            return []
+        error_type = f'robotStands{safety.reason.name.title().replace("_", "")}'
+        kind = error_type if safety.reason in _ON_PURPOSE else 'ROBOT_STOPPED'
+        return [error_entry(self.address.version, kind, safety.detail, own_type=error_type)]
 
     def put(self, where: Document) -> bool:
-        """Take a master's word for where the robot is; the localisation is told so."""
-        told: List[Json] = [where.get(name) for name in ('x', 'y', 'theta')]
-        if where.get('mapId', self.map_id) != self.map_id or not all(
-                isinstance(value, (int, float)) and isfinite(value) for value in told):
+        """Have the host pass a position on the robot's own map to the localization."""
+        if where.get('mapId', self.map_id) not in (self.map_id, ''):
             return False
-        self.moved_to = Pose(*map(float, told))
-        self.errand.last_node = str(where.get('lastNodeId', ''))
+        self.moved_to = pose_of(where)
         return True
-
-    def stop_charging(self) -> None:
-        """Let the payload device end it; the robot stands until it has."""
-        super().stop_charging()
-        self.hands.stop_charging()

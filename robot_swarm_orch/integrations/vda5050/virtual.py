@@ -21,17 +21,19 @@ from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.integrations.vda5050.active_order import ActiveOrder
 from robot_swarm_orch.integrations.vda5050.dialects import Address
-from robot_swarm_orch.integrations.vda5050.json_fields import number, objects
+from robot_swarm_orch.integrations.vda5050.instant_action_runner import InstantActionRunner
+from robot_swarm_orch.integrations.vda5050.json_fields import objects
 from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.integrations.vda5050.options import ACTIONS, VehicleOptions
-from robot_swarm_orch.integrations.vda5050.orders import OrderRefused, Waypoint
+from robot_swarm_orch.integrations.vda5050.orders import OrderRefused, pose_of, Waypoint
 from robot_swarm_orch.integrations.vda5050.released_base import Action
+from robot_swarm_orch.integrations.vda5050.reporting_rules import Progress
 from robot_swarm_orch.integrations.vda5050.robot import VdaRobot
 from robot_swarm_orch.integrations.vda5050.state import ENDED
 from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualForks
 from robot_swarm_orch.integrations.vda5050.virtual_swerve import Swerve
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadAction, Motion, Odometry, Pose, UNDOCK
+from robot_swarm_orch.types import LoadAction, LoadRequest, Motion, Odometry, Pose, UNDOCK
 from robot_swarm_orch.util.documents import Document
 
 
@@ -79,6 +81,8 @@ class VirtualVehicle(VdaRobot):
                          visualization_s)
         self.load_actions = {options.action(action): action for action in ACTIONS}
         self.faults = faults or Faults()
+        self.battery = 0.8  # simulated; a host may drain and charge it
+        self._paused_id = ''  # of the action that its device was told to pause
         self.swerve = Swerve()  # used if `swerves` is set
         self._reckoner = Reckoner(config)
         self._follower = Follower(config, self._reckoner)
@@ -110,22 +114,14 @@ class VirtualVehicle(VdaRobot):
         """Do this wrong from now on, and nothing else."""
         self.faults = replace(faults)
 
-    def set_mode(self, mode: str) -> None:
-        """Enter an operating mode; the order ends when a person takes over."""
-        self.mode = mode
-        if not (self.takes_orders or self.is_idle):
-            self.cancel({})
-
     def reboot(self) -> None:
         """Restart: order, pause, errors and message numbers are lost; body and load stay."""
-        if self.errand.cancel() is not None:
-            self.device.cancel(self._device_id)
+        self._clear_order()
         self.errand = ActiveOrder(self.config, self.address.version)
-        self.instant, self.errors, self._ending, self._unsaid = {}, [], [], []
+        self.instant_actions = InstantActionRunner(self)
+        self.error_list.entries, self._unsaid = [], []
         self.paused = self.charging = False
-        self._headers.clear()
-        self._told = None
-        self.go_offline()
+        self.publisher.restart()
 
     def hear(self, topic: str, payload: bytes) -> None:
         """Take in an order or instant actions."""
@@ -152,24 +148,30 @@ class VirtualVehicle(VdaRobot):
         return bool(self.faults.fatal_error) or self.faults.emergency_pressed
 
     @property
-    def _is_held(self) -> bool:
+    def is_held(self) -> bool:
+        """Return whether the vehicle must neither drive nor start an action."""
+        return self._is_disabled or super().is_held
+
+    @property
+    def _pauses_action(self) -> bool:
+        """Return whether a running action is to be paused."""
         return self.paused or self._is_disabled
 
-    def cancel(self, told: Document, order_id: object = None) -> str:
+    def cancel(self, order_id: object = None) -> Progress:
         """Forget the order, or pretend to."""
         if self.faults.ignores_cancel and not self.is_idle:
-            return 'FINISHED'
-        return super().cancel(told, order_id)
+            return Progress('FINISHED')
+        return super().cancel(order_id)
 
     def put(self, where: Document) -> bool:
         """Take a position on another map, as after a lift ride; on its own map it knows better."""
-        map_id = where.get('mapId', self.map_id)
-        if map_id == self.map_id:
-            return True
         try:
-            self.moved_to = Pose(*(number(where, name) for name in ('x', 'y', 'theta')))
+            pose, map_id = pose_of(where), where.get('mapId', self.map_id)
         except WireError:
             return False
+        if map_id == self.map_id:
+            return self.is_at(pose)
+        self.moved_to = pose
         self.map_id = str(map_id)
         if self.body is not None:
             self.body = replace(self.body, pose=self.moved_to)
@@ -185,9 +187,14 @@ class VirtualVehicle(VdaRobot):
         self.charging = self.charging or self.errand.is_idle
         return self.charging
 
+    def stop_charging(self) -> None:
+        """End charging at once."""
+        self.charging = False
+
     def drive(self, body: Odometry, now_s: float) -> Motion:
         """Return how the body is to move in this tick; `body` is where it is."""
         self.look(body, now_s)
+        self._pause_or_resume_device()
         if self.battery >= 1.0 and not self.faults.trickle_charges:
             self.charging = False
         while self._unsaid and self._unsaid[0][0] <= now_s:
@@ -199,7 +206,7 @@ class VirtualVehicle(VdaRobot):
                            motion=Motion(-body.motion.speed_mps, body.motion.yaw_rate_radps))
         state = self._reckoner.at(body, now_s)
         base = self.errand.base(
-            body, self._is_held or self._is_backwards != self.errand.is_backwards)
+            body, self.is_held or self._is_backwards != self.errand.is_backwards)
         if self.swerves and base.edges:
             base = self.swerve.base(self.errand, body) or base
         motion = self._follower.drive(state, base, base.speed_mps(
@@ -211,15 +218,23 @@ class VirtualVehicle(VdaRobot):
         """Tell of a waypoint, some time later."""
         self._unsaid.append((now_s + self.faults.late_s, stop))
 
-    def _work(self, action: Action, told: Document) -> None:
-        # This body has no device to charge with.
-        charges = self.load_actions.get(action.kind) == LoadAction.CHARGE
-        if charges or self.faults.fails_actions:
-            self.charging = self.charging or charges
-            told['actionStatus'] = 'FINISHED' if charges else 'FAILED'
-            self.errand.todo.pop(0)
-        else:
-            super()._work(action, told)
+    def _pause_or_resume_device(self) -> None:
+        started = self.errand.started_action
+        if not self._pauses_action:
+            if self._paused_id and not self.is_held:
+                self.device.request(LoadRequest(self._paused_id, LoadAction.RESUME))
+                self._paused_id = ''
+        elif started is not None and self.rule_of(started.kind).moves and not self._paused_id:
+            self._paused_id = self.device_actions.device_id
+            self.device.request(LoadRequest(self._paused_id, LoadAction.PAUSE))
+
+    def _work(self, action: Action, state: Document) -> Progress:
+        if self.load_actions.get(action.kind) == LoadAction.CHARGE:
+            self.charging = True  # this body has no device to charge with
+            return Progress('FINISHED')
+        if self.faults.fails_actions:
+            return Progress('FAILED', is_fault=True)
+        return super()._work(action, state)
 
     @property
     def ahead(self) -> List[Waypoint]:

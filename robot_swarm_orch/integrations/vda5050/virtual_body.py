@@ -34,17 +34,24 @@ class VirtualForks:
         self._status, self._carries = LoadStatus.IDLE, False
 
     def request(self, request: LoadRequest) -> None:
-        """Start an action."""
-        self._request, self._left, self._status = request, self._readings, LoadStatus.RUNNING
+        """Start an action, or pause or resume the one that has begun."""
+        if request.action.is_start:
+            self._request, self._left, self._status = request, self._readings, LoadStatus.RUNNING
+        elif request.action == LoadAction.CANCEL:
+            self.cancel(request.action_id)
+        elif self._status.is_active:
+            is_paused = request.action == LoadAction.PAUSE
+            self._status = LoadStatus.PAUSED if is_paused else LoadStatus.RUNNING
 
     def cancel(self, action_id: str) -> None:
         """Stop the action."""
-        if self._status == LoadStatus.RUNNING:
+        if self._status.is_active:
             self._status = LoadStatus.CANCELLED
 
     def reading(self) -> LoadReading:
         """Go on with the action, and return how far it is."""
-        self._left -= 1
+        if self._status == LoadStatus.RUNNING:
+            self._left -= 1
         if self._request is not None and self._status == LoadStatus.RUNNING and self._left <= 0:
             self._status = LoadStatus.DONE
             self._carries = {LoadAction.PICK: True, LoadAction.DROP: False}.get(

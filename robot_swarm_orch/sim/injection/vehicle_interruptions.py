@@ -15,9 +15,9 @@ from typing import Callable, Dict, List, NamedTuple, Set
 
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.domain.operator_commands import Settlement
-from robot_swarm_orch.integrations.vda5050.liberties.modes import MODES
 from robot_swarm_orch.integrations.vda5050.liberties.strict_vehicle import StrictVehicle
 from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.integrations.vda5050.operating_modes import MODES
 from robot_swarm_orch.integrations.vda5050.virtual import Faults
 from robot_swarm_orch.sim.injection.injector import Fault, Injector, NoTarget
 from robot_swarm_orch.sim.injection.kinds import drawn

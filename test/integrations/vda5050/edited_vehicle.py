@@ -18,8 +18,9 @@ def edit(vehicle, rejects=None, **editors):
         if topic.endswith('/order'):
             orders.append(order := json.loads(payload))
             if kind := rejects and rejects(order):
-                vehicle.errors = [{'errorType': kind, 'errorLevel': 'WARNING', 'errorReferences': [
-                    {'referenceKey': 'orderId', 'referenceValue': order['orderId']}]}]
+                vehicle.error_list.entries = [{
+                    'errorType': kind, 'errorLevel': 'WARNING', 'errorReferences': [
+                        {'referenceKey': 'orderId', 'referenceValue': order['orderId']}]}]
                 return
         hear(topic, payload)
 

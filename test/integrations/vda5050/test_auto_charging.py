@@ -38,9 +38,10 @@ def test_a_vehicle_docks_by_fine_positioning():
 def test_a_vehicle_that_does_not_take_start_charging_is_left_alone_and_works(
         is_listed, answers, count):
     rig = VdaRig(load_site({**DRAWING, 'places': {'here': ['charger', 'a']}}))
-    vehicle, act = rig.robot_side, rig.robot_side._act
+    vehicle, act = rig.robot_side, rig.robot_side.instant_actions.accept
     vehicle.start_charging = lambda: False
-    vehicle._act = lambda action: (answers or action.kind != 'startCharging') and act(action)
+    vehicle.instant_actions.accept = lambda action: (
+        answers or action.kind != 'startCharging') and act(action)
     if not is_listed:
         vehicle.also_instant = frozenset()
     rig.run(105.0 if count else 10.0)

@@ -120,10 +120,9 @@ def test_a_pick_that_fails_without_a_reason_does_not_wait_for_the_next_periodic_
     assert loads.reading().reason == 'device_failed'
 
 
-@pytest.mark.parametrize('seed', [10441])
-def test_a_vehicle_that_rejects_a_pick_just_beside_its_node_is_driven_onto_it(seed):
-    """It takes no allowed deviation. Without the drive onto the node, these seeds stall."""
-    record = run_vehicle_seed(seed).record
+def test_a_vehicle_that_rejects_a_pick_just_beside_its_node_is_driven_onto_it():
+    """It takes no allowed deviation. Without the drive onto the node, this seed stalls."""
+    record = run_vehicle_seed(10441).record
     assert not record.failure and 'start_node_out_of_range' in str(record.vehicles)
 
 

@@ -27,8 +27,9 @@ def is_canceled(rig):
 def test_only_some_errors_of_a_stopped_vehicle_are_obstacles(error, is_obstacle, is_renewed):
     rig = under_way(obstacle_errors=('pathBlocked',))
     vehicle, base = rig.robot_side, rig.robot_side.errand.base
-    vehicle.errors.append({'errorType': error, 'errorLevel': 'CRITICAL'})  # until its next order
-    vehicle.errand.base = lambda body, is_paused: base(body, bool(vehicle.errors))
+    errors = vehicle.error_list  # its next order clears this one
+    errors.entries.append({'errorType': error, 'errorLevel': 'CRITICAL'})
+    vehicle.errand.base = lambda body, is_paused: base(body, bool(errors.entries))
     rig.run(5.0)
     assert (rig.agent.safety.reason == Reason.SCAN) == is_obstacle
     assert bool(rig.agent.way.obstacles.edges) == is_obstacle

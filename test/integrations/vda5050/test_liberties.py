@@ -152,7 +152,8 @@ def test_a_mode_that_is_not_automatic_fails_instant_actions_and_may_clear_the_or
 
 
 @pytest.mark.parametrize('style, result, errors', [
-    ('fleet_code', 'no_load', []), ('own_result', 'E41 station empty', []),
+    ('fleet_code', 'no_load', ['orderActionError']),
+    ('own_result', 'E41 station empty', ['orderActionError']),
     ('own_error', None, ['stationEmpty']), ('silent', None, [])])
 def test_an_empty_rack_is_reported_in_the_words_of_the_maker(style, result, errors):
     bench = Bench(EmptyRack(), failure_report=style, prepares_s=1.0)

@@ -33,7 +33,7 @@ from robot_swarm_orch.integrations.vda5050.vehicle import Vehicle  # noqa: E402
 from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualForks  # noqa: E402
 from robot_swarm_orch.types import CommandKind, EmergencyStop, Mode, Outcome  # noqa: E402
 from test_broker import MOSQUITTO, Server, until  # noqa: E402
-from test_obeying import ADDRESS, edge, node, Obedient  # noqa: E402
+from test_obeying import ADDRESS, edge, EmptyStation, node, Obedient  # noqa: E402
 from vda_rig import CONFIG, RobotAgent  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
@@ -275,8 +275,7 @@ class LibraryRobot(Obedient):
     """Our robot under the library's master control."""
 
     def __init__(self, port, output):
-        super().__init__()
-        self.agent.address = replace(ADDRESS, version='2.0')  # the library takes no other
+        super().__init__(address=replace(ADDRESS, version='2.0'))  # the library takes no other
         self.forks, self._output = Unweighed(), output
         self.broker = MqttClient(MasterConfig(broker_port=port),
                                  [(ADDRESS.topic('order'), ADDRESS.topic('instantActions'))])
@@ -331,12 +330,16 @@ def drive_our_robot(port, folder):
         robot.wait(holds=lambda: robot.speed_mps > 0.5)
         master.send('action', 'startPause')
         robot.wait('FINISHED', 'startPause')
-        robot.wait(holds=lambda: robot.speed_mps == 0.0)
+        assert robot.speed_mps == 0.0
         master.send('action', 'stopPause')
         robot.wait(holds=lambda: robot.speed_mps > 0.5)
         master.send('action', 'cancelOrder')
         robot.wait('FINISHED', 'cancelOrder')
         assert robot.speed_mps == 0.0 and not robot.told['nodeStates']
+        robot.forks = EmptyStation()
+        master.send('order', order('miss', [node('here', 0, *robot.place, actions=['pick'])]))
+        robot.wait('done', 'miss')  # its error is not taken for a rejection of the order
+        assert robot.error == 'orderActionError'
     finally:
         robot.broker.stop()
         master.close()

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot of ours obeys a master control that nobody here wrote: by the standard, and safely."""
 
+from dataclasses import replace
 from datetime import datetime, timedelta, timezone
 import json
 from math import pi
@@ -14,7 +15,7 @@ from robot_swarm_orch.edge.ports import Inputs
 from robot_swarm_orch.integrations.vda5050.dialects import Address
 from robot_swarm_orch.integrations.vda5050.vehicle_agent import VehicleAgent
 from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualBody, VirtualForks
-from robot_swarm_orch.types import EmergencyStop, LoadAction, Pose, Reason, Scan
+from robot_swarm_orch.types import EmergencyStop, LoadStatus, Pose, Reason, Scan
 
 CONFIG = RobotConfig()
 ADDRESS = Address('uagv', '2.1', 'KIT', '0001')
@@ -39,6 +40,16 @@ CORNER = ([node('a', 0, 0.0, 0.0), node('b', 2, 4.0, 0.0), node('c', 4, 4.0, 3.0
           [edge(1), edge(3)])
 
 
+class EmptyStation(VirtualForks):
+    """Forks whose every action fails."""
+
+    def reading(self):
+        reading = super().reading()
+        if reading.status != LoadStatus.DONE:
+            return reading
+        return replace(reading, status=LoadStatus.FAILED, carrying=False, reason='no_load')
+
+
 class Obedient:
     """The robot with its body and forks; the master is the test."""
 
@@ -50,7 +61,7 @@ class Obedient:
         self.body, self.forks = VirtualBody(config, Pose(0.0, 0.0, 0.0)), VirtualForks()
         self.agent.hear_broker(True)
         self.ranges, self.told, self.manual, self.stops = CLEAR, {}, False, ()
-        self.reasons = []
+        self.reasons, self.states, self.battery = [], [], 0.5
         self.run(1.0)
 
     def order(self, nodes, edges, order_id='o1', update=0):
@@ -73,14 +84,12 @@ class Obedient:
         odometry = self.body.odometry if self.knows_place else None
         scan = Scan(self.ranges, -pi, 2.0 * pi / 360, 30.0, self.now_s)
         out = self.agent.tick(Inputs(
-            self.now_s, self.now_s, odometry, scan, load=self.forks.reading(), battery=0.5,
-            stops=self.stops, manual=self.manual))
+            self.now_s, self.now_s, odometry, scan, load=self.forks.reading(),
+            battery=self.battery, stops=self.stops, manual=self.manual))
+        self.agent.latch.keep(self.journal, self.now_s)
         self.stops = ()
         if out.load_request is not None:
-            if out.load_request.action == LoadAction.CANCEL:
-                self.forks.cancel(out.load_request.action_id)
-            else:
-                self.forks.request(out.load_request)
+            self.forks.request(out.load_request)
         if out.safety is not None:
             self.reasons.append(out.safety.reason)
         moved = self.body.move(out.motion, self.config.tick_s)
@@ -89,6 +98,7 @@ class Obedient:
         for letter in self.agent.tell(self.now_s, START + timedelta(seconds=self.now_s)):
             if letter.topic.endswith('/state'):
                 self.told = json.loads(letter.payload)
+                self.states.append(self.told)
 
     def run(self, for_s, until=lambda: False):
         """Run until something holds; return whether it did."""
@@ -202,25 +212,10 @@ def test_an_emergency_stop_outlives_a_restart():
     robot.run(1.0)
     robot.stops = (EmergencyStop('panel', 1, True),)
     robot.run(2.0)
-    robot.agent.latch.keep(robot.journal, robot.now_s)
     again = Obedient(journal=robot.journal)
     again.order(*CORNER)
     again.run(2.0)
     assert again.place == (0.0, 0.0) and again.told['safetyState']['eStop'] == 'REMOTE'
-
-
-def test_a_cancelled_order_ends_where_the_robot_comes_to_rest():
-    robot = Obedient()
-    robot.order(*CORNER)
-    robot.run(1.5)
-    robot.act('cancelOrder')
-    robot.run(0.2)
-    assert robot.told['actionStates'][-1]['actionStatus'] == 'RUNNING'
-    assert robot.run(5.0, lambda: robot.told['actionStates'][-1]['actionStatus'] == 'FINISHED')
-    assert robot.speed_mps == 0.0 and not robot.told['nodeStates']
-    robot.order(CORNER[0], CORNER[1], update=1)
-    robot.run(0.5)
-    assert robot.error == 'orderUpdateError'
 
 
 def test_who_takes_over_by_hand_ends_the_order():
@@ -243,16 +238,6 @@ def test_it_drives_only_when_its_device_has_ended_charging():
     assert robot.agent.hands.is_working
     robot.order(*CORNER, order_id='o2')
     assert robot.run(3.0, lambda: robot.speed_mps > 0.1) and not robot.agent.hands.is_working
-
-
-def test_a_master_says_where_the_robot_is():
-    robot = Obedient()
-    robot.act('initPosition', x=3.0, y=1.0, theta=0.5, mapId='map', lastNodeId='b')
-    robot.run(0.5)
-    assert robot.agent.moved_to == Pose(3.0, 1.0, 0.5) and robot.told['lastNodeId'] == 'b'
-    robot.act('initPosition', x='left', y=1.0, theta=0.5)
-    robot.run(0.5)
-    assert robot.told['actionStates'][-1]['actionStatus'] == 'FAILED'
 
 
 def test_one_that_does_not_know_where_it_is_says_so_and_lets_the_master_tell_it():

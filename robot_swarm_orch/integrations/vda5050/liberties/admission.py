@@ -32,19 +32,6 @@ class Breach(OrderRefused):
         super().__init__(kind, text)
         self.rule, self.parameter = rule, parameter
 
-    def type_in(self, version: str) -> str:
-        """Return the error's type as a version of the standard has it."""
-        earlier = {'NO_ROUTE_TO_TARGET': 'noRouteError', 'INSUFFICIENT_MEMORY': 'orderError',
-                   'INVALID_INSTANT_ACTION': 'instantActionError'}
-        if version != '3.0' and self.kind in earlier:
-            return earlier[self.kind]
-        return super().type_in(version)
-
-    def level_in(self, version: str) -> str:
-        """Return the error's level as a version of the standard has it."""
-        is_urgent = self.type_in(version) == 'INSUFFICIENT_MEMORY'
-        return 'URGENT' if is_urgent else super().level_in(version)
-
 
 def check_limit(rule: str, count: int, most: int) -> None:
     """Raise Breach if a count exceeds a limit of the factsheet."""

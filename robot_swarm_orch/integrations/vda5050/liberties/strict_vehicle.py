@@ -6,7 +6,6 @@ from collections import Counter
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import cached_property
-import json
 from math import inf
 from typing import Any, Callable, Dict, List, Optional
 
@@ -20,20 +19,19 @@ from robot_swarm_orch.integrations.vda5050.liberties import admission
 from robot_swarm_orch.integrations.vda5050.liberties.admission import Breach, HasLane
 from robot_swarm_orch.integrations.vda5050.liberties.catalog import Liberties, NO_FACTSHEET
 from robot_swarm_orch.integrations.vda5050.liberties.datasheet import Datasheet, TRANSFERS
-from robot_swarm_orch.integrations.vda5050.liberties.modes import ModeRules, MODES
-from robot_swarm_orch.integrations.vda5050.liberties.reports import (
-    OTHER_FAILURE, OWN_WORDS, shape_position, shape_state)
+from robot_swarm_orch.integrations.vda5050.liberties.reports import OTHER_FAILURE, OWN_WORDS
+from robot_swarm_orch.integrations.vda5050.liberties.strict_publisher import StrictPublisher
 from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.integrations.vda5050.operating_modes import mode_rules
 from robot_swarm_orch.integrations.vda5050.orders import action_of, OrderRefused
 from robot_swarm_orch.integrations.vda5050.released_base import Action
+from robot_swarm_orch.integrations.vda5050.reporting_rules import ActionRule, Progress
 from robot_swarm_orch.integrations.vda5050.state_messages import factsheet
 from robot_swarm_orch.integrations.vda5050.virtual import Faults, VirtualVehicle
 from robot_swarm_orch.types import Motion, Odometry
 from robot_swarm_orch.util.documents import Document
 
 _JITTER_S = 0.25  # orders may arrive this much closer together than they were sent
-_BEFORE_OVERFLOW = 2 ** 32 - 20
-_HEADER = ('headerId', 'timestamp', 'version', 'manufacturer', 'serialNumber')
 
 
 class StrictVehicle(VirtualVehicle):
@@ -47,16 +45,17 @@ class StrictVehicle(VirtualVehicle):
                  device: Optional[PayloadDriver] = None):
         """Stand without an order; the version of the liberties replaces that of the address."""
         self.liberties = liberties
-        super().__init__(replace(address, version=liberties.version), config, map_id, device,
-                         visualization_s=liberties.visualization_s or inf)
+        super().__init__(replace(address, version=liberties.version), config, map_id, device)
+        self.publisher = StrictPublisher(self.address, liberties)
         self.has_lane: HasLane = lambda start, end: True
         self.abort_transfer: Callable[[], None] = lambda: None
         self.breaches: Counter[str] = Counter()
         self.set_faults(Faults())
-        self._now_s, self._ordered_s, self._triggered_s = 0.0, -inf, inf
+        self._ordered_s, self._triggered_s = -inf, inf
+        self._is_preparing = False  # its action has not reached the device yet
         self._bytes = 0  # of the message that it is reading
         self._decision_point: Document = {}
-        self._cancelling: List[Document] = []  # states of `cancelOrder`, until it is at a node
+        self._drives_to_node = False  # after a `cancelOrder`
         self._connected: Optional[datetime] = None
 
     @cached_property
@@ -71,39 +70,16 @@ class StrictVehicle(VirtualVehicle):
 
     # Operating modes
 
-    @property
-    def _rules(self) -> ModeRules:
-        return MODES[self.address.version][self.mode]
-
     def set_mode(self, mode: str) -> None:
-        """Enter a mode; one that clears the order is entered once the running action has ended."""
-        rules = MODES[self.address.version][mode]
-        if mode == self.mode:
-            return
-        if rules.clears_order and not self.errand.is_idle:
-            self._clear_order()
-            if not self.errand.is_idle:
-                return
-        if rules.forgets_node:
-            self.errand.last_node = ''
-        if rules.takes_orders:
-            self._clear_errors(lambda kind: kind == 'MOBILE_ROBOT_NOT_AVAILABLE')
-        self.mode, self.is_localized = mode, mode != 'STARTUP'
-
-    @property
-    def takes_orders(self) -> bool:
-        """Return whether its operating mode allows orders."""
-        return self._rules.takes_orders
-
-    @property
-    def _is_held(self) -> bool:
-        return super()._is_held or not self._rules.drives
+        """Enter an operating mode; in STARTUP it does not know its position."""
+        super().set_mode(mode)
+        self.is_localized = mode != 'STARTUP'
 
     def reboot(self) -> None:
         """Restart; without power, a pick or drop stops with the load where it was."""
         self.abort_transfer()
         super().reboot()
-        self._cancelling, self._triggered_s = [], inf
+        self._drives_to_node = False
 
     # What it receives
 
@@ -130,7 +106,7 @@ class StrictVehicle(VirtualVehicle):
         liberties, nodes = self.liberties, order['nodes']
         if not self.takes_orders:
             raise Breach('MOBILE_ROBOT_NOT_AVAILABLE', 'mode', f'its mode is {self.mode}')
-        since_s, self._ordered_s = self._now_s - self._ordered_s, self._now_s
+        since_s, self._ordered_s = self.now_s - self._ordered_s, self.now_s
         if since_s < liberties.order_interval_s - _JITTER_S:
             raise Breach('INSUFFICIENT_MEMORY', 'order_interval_s',
                          f'the previous order came only {since_s:.1f} s ago')
@@ -146,7 +122,7 @@ class StrictVehicle(VirtualVehicle):
     def _refuse(self, told: Document, error: OrderRefused) -> None:
         self.breaches[error.rule if isinstance(error, Breach) else error.kind.lower()] += 1
         if isinstance(error, Breach) and error.parameter:  # the standard asks for no more
-            self._report(error, {'parameter': error.parameter})
+            self.error_list.report(error.kind, str(error), {'parameter': error.parameter})
         else:
             super()._refuse(told, error)
 
@@ -163,10 +139,12 @@ class StrictVehicle(VirtualVehicle):
                 super()._hear_instant_actions({'actions': [action]})
             if self.liberties.action_states:
                 shared = 0 if self.address.version == '3.0' else len(self.errand.actions)
-                self._drop_ended(len(self.instant) + shared - self.liberties.action_states)
+                self.instant_actions.drop_ended(
+                    len(self.instant) + shared - self.liberties.action_states)
 
     def _admit_instant(self, action: Document) -> None:
-        kind, allowed = member(action, 'actionType', str), self._rules.instant_actions
+        kind = member(action, 'actionType', str)
+        allowed = mode_rules(self.address.version, self.reported_mode).instant_actions
         if allowed is not None and kind not in allowed:
             raise Breach('INVALID_INSTANT_ACTION', 'mode', f'its mode is {self.mode}')
         if kind == 'factsheetRequest' and self.liberties.factsheet == NO_FACTSHEET:
@@ -175,114 +153,92 @@ class StrictVehicle(VirtualVehicle):
 
     def _fail_instant(self, action: Action, breach: Breach) -> None:
         self.breaches[breach.rule] += 1
-        self.instant[action.action_id] = {
-            'actionId': action.action_id, 'actionType': action.kind, 'actionStatus': 'FAILED'}
-        self._report(Breach('INVALID_INSTANT_ACTION', breach.rule, str(breach)),
-                     {'actionId': action.action_id})
+        self.instant_actions.reject(action, str(breach))
 
     # What it does
 
-    def cancel(self, told: Document, order_id: object = None) -> str:
+    def cancel(self, order_id: object = None) -> Progress:
         """Begin to cancel the order; return the status of the action that asks for it."""
         body, is_meant = self.body, order_id in (None, self.errand.order_id)
         if (self.liberties.cancels_at_node and is_meant and not self.faults.ignores_cancel
                 and self.errand.current is not None and body is not None and self._is_moving):
             self.errand.end_after(body.pose, stop_distance_m(
                 abs(body.motion.speed_mps), self.config.react_s, self._follower.config.brake_mps2))
-            self._cancelling.append(told)
-            return 'RUNNING'
-        status = super().cancel(told, order_id)
-        if status == 'RUNNING' and self.liberties.aborts_transfers:
-            self.abort_transfer()
-        return status
+            self._drives_to_node = True
+            return Progress('RUNNING')
+        return super().cancel(order_id)
 
     @property
     def is_cancelling(self) -> bool:
         """Return whether a `cancelOrder` is running."""
-        return bool(self._cancelling or self._ending)
+        return self.instant_actions.has_unfinished('cancelOrder')
+
+    @property
+    def _pauses_action(self) -> bool:
+        """Return whether its action is to halt; under `startPause`, one that runs goes on."""
+        return self._is_disabled and not self._is_preparing
 
     @property
     def _is_moving(self) -> bool:
         return self.body is not None and abs(self.body.motion.speed_mps) >= STILL_MPS
 
     def _clear_order(self) -> None:
-        if self.errand.cancel() is not None:
-            self.device.cancel(self._device_id)
-            if self.liberties.aborts_transfers:
-                self.abort_transfer()
+        if self._is_preparing:  # nothing has moved, so it fails like one that has not begun
+            self._is_preparing = False
+            self.errand.actions[self.errand.todo[0][0]]['actionStatus'] = 'WAITING'
+        super()._clear_order()
+        if self.errand.started_action is not None and self.liberties.aborts_transfers:
+            self.abort_transfer()
 
     def drive(self, body: Odometry, now_s: float) -> Motion:
         """Return how the body is to move in this tick; `body` is where it is."""
-        self._now_s = now_s
         motion = super().drive(body, now_s)
-        if self._cancelling and not self._is_moving:  # at the node, or stopped before it
-            self._clear_order()
-            self._ending += self._cancelling
-            self._cancelling = []
+        if self._drives_to_node and not self._is_moving:  # at the node, or stopped before it
+            self._drives_to_node = False
+            if self.errand.is_cancelled:
+                self._clear_order()
         return motion
 
-    def _work(self, action: Action, told: Document) -> None:
-        if told['actionStatus'] == 'WAITING':
-            self._triggered_s = self._now_s
-        if told['actionStatus'] != 'RUNNING':
-            if self._is_held or self._now_s < self._triggered_s + self.liberties.prepares_s:
+    def _work(self, action: Action, state: Document) -> Progress:
+        if state['actionStatus'] == 'WAITING':
+            self._is_preparing, self._triggered_s = True, self.now_s
+        if self._is_preparing:
+            if self.is_held or self.now_s < self._triggered_s + self.liberties.prepares_s:
                 # The schema of 2.1 lacks PAUSED, although its text has it.
-                is_paused = self._is_held and self.address.version != '2.1'
-                told['actionStatus'] = 'PAUSED' if is_paused else 'INITIALIZING'
-                return
-            told['actionStatus'] = 'WAITING'  # from which the device is started
-        super()._work(action, told)
-        if told['actionStatus'] == 'FAILED' and action.kind in TRANSFERS:
-            self._reword_failure(told)
+                is_paused = self.is_held and self.address.version != '2.1'
+                return Progress('PAUSED' if is_paused else 'INITIALIZING')
+            self._is_preparing = False
+            state['actionStatus'] = 'WAITING'  # from which the device is started
+        return super()._work(action, state)
 
-    def _reword_failure(self, told: Document) -> None:
+    def _report_result(self, state: Document, rule: ActionRule, progress: Progress) -> None:
         """Replace the fleet's code for a failed pick or drop, which no other maker knows."""
-        style, key = self.liberties.failure_report, self.address.dialect['result']
-        if style == 'fleet_code':
+        style = self.liberties.failure_report
+        is_failed_transfer = progress.status == 'FAILED' and state['actionType'] in TRANSFERS
+        if style == 'fleet_code' or not is_failed_transfer:
+            super()._report_result(state, rule, progress)
             return
-        report = LoadReport.from_reason(told.pop(key, ''))
+        report = LoadReport.from_reason(progress.result)
         words = OWN_WORDS.get(report.finding, OTHER_FAILURE) if report else OTHER_FAILURE
         if style == 'own_result':
-            told[key] = words.result
+            super()._report_result(state, rule, progress._replace(result=words.result))
         elif style == 'own_error':
-            self._report(OrderRefused(words.error_type, 'see the manual of the vehicle'),
-                         {'actionId': told['actionId']})
+            self.error_list.report(rule.error, 'see the manual of the vehicle',
+                                   {'actionId': state['actionId']}, words.error_type)
 
     # What it sends
 
     def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:
         """Return what it says now."""
         utc -= timedelta(seconds=self.liberties.clock_behind_s)
-        if not self._is_online:
+        if not self.publisher.is_online:
             self._connected = utc
-            self._is_asked_for_sheet |= self.liberties.factsheet == 'at_start'
+            self.publisher.is_factsheet_requested |= self.liberties.factsheet == 'at_start'
         return super().tell(now_s, utc)
 
     def last_will(self, utc: datetime) -> MqttMessage:
         """Return what the broker says when it loses the vehicle, as written when it connected."""
         return super().last_will(self._connected or utc)
 
-    def _is_state_due(self, is_new: bool, since_s: float) -> bool:
-        return since_s >= self.liberties.state_interval_s - 1e-6 and (
-            is_new or self._is_asked or since_s >= self.liberties.state_period_s)
-
-    def _letter(self, kind: str, told: Document, utc: datetime, qos: int = 0) -> MqttMessage:
-        liberties = self.liberties
-        if liberties.wraps_header_id:
-            self._headers.setdefault(kind, _BEFORE_OVERFLOW)
-        if kind == 'state':
-            told = shape_state(told, liberties)
-        elif kind == 'factsheet':
-            told = self.sheet.factsheet()
-        elif kind == 'visualization':
-            told = shape_position(told, liberties)
-            told['referenceStateHeaderId'] %= 2 ** 32
-        message = super()._letter(kind, told, utc, qos)
-        if kind == 'factsheet' and liberties.factsheet == 'unretained':
-            return message._replace(retain=False)
-        if kind == 'visualization' and 'visualizationHeader' in liberties.omits and (
-                liberties.version != '3.0'):
-            body = {key: value for key, value in json.loads(message.payload).items()
-                    if key not in _HEADER}
-            return message._replace(payload=json.dumps(body).encode())
-        return message
+    def _factsheet(self) -> Document:
+        return self.sheet.factsheet()

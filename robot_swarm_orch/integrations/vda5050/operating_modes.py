@@ -15,6 +15,7 @@ class ModeRules(NamedTuple):
     instant_actions: Optional[Tuple[str, ...]] = ()
 
 
+_UNKNOWN = ModeRules()
 _CONTROLLED = ModeRules(drives=True, takes_orders=True, clears_order=False, instant_actions=None)
 _VERSION_2 = {'AUTOMATIC': _CONTROLLED, 'SEMIAUTOMATIC': _CONTROLLED, 'MANUAL': ModeRules(),
               'SERVICE': ModeRules(), 'TEACHIN': ModeRules()}
@@ -26,3 +27,8 @@ _VERSION_3 = {
 
 MODES: Dict[str, Dict[str, ModeRules]] = {'2.0': _VERSION_2, '2.1': _VERSION_2, '3.0': _VERSION_3}
 """The modes of each version."""
+
+
+def mode_rules(version: str, mode: str) -> ModeRules:
+    """Return the rules of a mode; one that the version lacks allows nothing."""
+    return MODES[version].get(mode, _UNKNOWN)
