@@ -3,7 +3,7 @@
 """Path following in closed loop, on a simulated base with delay, late odometry and limits."""
 
 from dataclasses import replace
-from math import pi
+from math import inf, pi
 
 from drive_rig import CONFIG, Drive
 from edge_rig import corner_site, line_site, SimulatedBase
@@ -11,7 +11,8 @@ from hypothesis import given, strategies as st
 import pytest
 
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps
-from robot_swarm_orch.edge.control.motion import advance, next_velocity, ramp, Reckoner
+from robot_swarm_orch.edge.control.motion import advance, Follower, next_velocity, ramp, Reckoner
+from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.types import Motion, Odometry, Pose
 
@@ -127,3 +128,14 @@ def test_advancing_in_two_halves_is_advancing_once():
     assert once.pose.x_m == pytest.approx(twice.pose.x_m)
     assert once.motion.speed_mps == pytest.approx(twice.motion.speed_mps)
     assert twice.taken_s == pytest.approx(5.8)
+
+
+def test_a_stop_right_after_a_jump_of_the_command_does_not_speed_the_robot_up():
+    reckoner = Reckoner(CONFIG)
+    follower, speeds = Follower(CONFIG, reckoner), [0.6]  # as when it resumes while rolling
+    for step in range(30):
+        reckoner.sent(0.1 * step, Motion(speeds[-1], 0.0))
+        body = Odometry(Pose(0.0, 0.0, 0.0), reckoner.commanded, 0.1 * step)
+        speeds.append(follower.drive(body, Base(-1, (), None, 0.0), inf).speed_mps)
+    assert max(speeds) <= 0.6 + CONFIG.acceleration_mps2 ** 2 / CONFIG.jerk_mps3
+    assert speeds[-1] == 0.0

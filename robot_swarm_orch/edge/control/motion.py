@@ -453,7 +453,8 @@ class Follower:
     def _speed_to(self, target):
         """Return the next speed on the way to a lower one, wherever the robot is."""
         speed = self.reckoner.commanded.speed_mps
-        now = self.reckoner.acceleration_mps2
+        # After a jump of the command, the jerk limit would carry that acceleration on.
+        now = min(self.reckoner.acceleration_mps2, self.config.acceleration_mps2)
         change = max(now - self._jerk_step, -self.config.brake_mps2, self._ease(target - speed))
         return max(0.0, speed + change * self.config.tick_s)
 
