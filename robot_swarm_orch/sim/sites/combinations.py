@@ -17,7 +17,7 @@ from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.sim.checkers.liveness_checks import longest_trip_s
 from robot_swarm_orch.sim.sites.equipment import (
-    base_among, base_features, LIBERTIES, pose_error_m, with_liberties)
+    base_among, base_features, LIBERTIES, pose_error_m, vehicle_yaw_error_rad, with_liberties)
 from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.faults import draw_faults
 from robot_swarm_orch.sim.sites.features import (
@@ -142,9 +142,11 @@ def _attempt(rng: Random, family: str, features: Collection[str],
         stations.insert(0, behind)
     docked = rng.sample(stations, 2) if 'docking' in features else []
     whole = site_document(rng, layout, family, rng.uniform(2.0, 2.4))
+    _add_rules(rng, whole, layout, features, stations, docked + added * bool(docked))
     if base := base_among(features):
         whole['pose_error_m'] = pose_error_m(base)
-    _add_rules(rng, whole, layout, features, stations, docked + added * bool(docked))
+        if 'polygon' in features:
+            whole['robots'][_VEHICLE]['yaw_error_rad'] = vehicle_yaw_error_rad(base)
     if cells:
         describe_storage(rng, whole, cells, {**_AGILE, 'speed_mps': _SPEED_MPS})
     lasting = load_site(_without(whole, added + removed))

@@ -11,6 +11,9 @@ from robot_swarm_orch.util.documents import Document
 
 LIBERTIES = 'liberties'
 
+_YAW_ERROR_RAD = 0.15  # a site's default
+_YAW_ERROR_JUMPS = 10  # slip and steering add several times the jump of a pose
+
 
 def base_features() -> Dict[str, str]:
     """Return the name of each base profile, by the name of its feature."""
@@ -25,6 +28,11 @@ def base_among(features: Collection[str]) -> Optional[str]:
 def pose_error_m(base: str) -> float:
     """Return the pose error that a site must allow for a base profile."""
     return float(BASES[base].robot_settings['position_error_m'])
+
+
+def vehicle_yaw_error_rad(base: str) -> float:
+    """Return the heading error to allow a vehicle, which steers without knowing that limit."""
+    return round(max(_YAW_ERROR_RAD, _YAW_ERROR_JUMPS * BASES[base].jump_rad), 2)
 
 
 def with_liberties(scenario: Document, has_slow_lanes: bool) -> Document:
