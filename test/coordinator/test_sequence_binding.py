@@ -9,6 +9,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import Confirm
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.types import Leg, OrderKind, Outcome
 
@@ -71,6 +72,13 @@ def test_a_rescue_is_bound_if_further_legs_may_need_what_is_on_board(later, robo
     floor = filled(MOVE, *later).until(State.TO_DROP)
     floor.apply(ev.LoadStranded('r0', 's2', rules=ev.RULES))
     assert floor.order('o.r1').only_robot == robot
+
+
+def test_a_robot_that_may_be_loaded_keeps_a_sequence_whose_next_load_it_cannot_reach():
+    floor = filled(MOVE)
+    floor.apply(ev.OrderReleased('o', 'r0', OrderReason.PLACE_OUT_OF_REACH(
+        place='s0', robot='r0', height_m=3.0)))
+    assert floor.assign(robot='r1') == FOR_ANOTHER
 
 
 @pytest.mark.parametrize('is_upgraded', [False, True])

@@ -13,6 +13,7 @@ from typing import Optional, Tuple
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.sequence_binding import may_load_robot
 from robot_swarm_orch.domain.load_reports import with_expected_load
 from robot_swarm_orch.domain.orders import content_digest, Leg, MOMENTS, OrderKind
 from robot_swarm_orch.domain.recurrence import next_s
@@ -22,7 +23,7 @@ def rescue_of(order: OrderRecord, place: str, order_id: str,
               time_ms: int) -> Optional[OrderRecord]:
     """Return the order that continues one whose load is at `place`; None if nothing is left."""
     legs = _later_legs(order)
-    bound_robot = order.bound_robot if legs and _may_load_robot(order) else ''
+    bound_robot = order.bound_robot if legs and may_load_robot(order) else ''
     if place not in (order.target, order.present.drop):
         legs = (_resumed_leg(order, place), *legs)
     if not legs:
@@ -34,11 +35,6 @@ def rescue_of(order: OrderRecord, place: str, order_id: str,
         spec = replace(spec, **vars(legs[0]), legs=())
     return OrderRecord(spec, time_ms, place_groups=order.place_groups, is_rescue=True,
                        bound_robot=bound_robot)
-
-
-def _may_load_robot(order: OrderRecord) -> bool:
-    """Return whether an action or a person may put goods on the robot that the ledger misses."""
-    return any(leg.kind == OrderKind.ACT or leg.work.confirm for leg in order.legs)
 
 
 def keep_label(order: OrderRecord, rescue: OrderRecord) -> None:

@@ -9,6 +9,7 @@ from robot_swarm_orch.coordinator.state import commands, events, saga
 from robot_swarm_orch.coordinator.state.alarms import Fleet
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.saga import Event
+from robot_swarm_orch.coordinator.state.sequence_binding import unbind_if_out_of_reach
 
 
 @dataclass
@@ -47,6 +48,7 @@ def release(state: _Fleet, event: events.OrderReleased, effects: Effects) -> str
             or Event.RELEASED not in saga.TRANSITIONS[saga.State(order.state)]):
         return 'the order can no longer be taken from this robot'
     state.move(order, Event.RELEASED, effects, event.reason)
+    unbind_if_out_of_reach(order, event.reason)
     return ''
 
 

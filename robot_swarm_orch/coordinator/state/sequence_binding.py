@@ -12,6 +12,8 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import OrderKind
 
 
@@ -33,3 +35,14 @@ def bind_if_begun(order: OrderRecord) -> None:
     runs_repeatable_action = order.state == State.WORKING and order.leg_kind == OrderKind.ACT
     if order.leg or order.wait_ms or runs_repeatable_action:
         order.bound_robot = order.robot
+
+
+def may_load_robot(order: OrderRecord) -> bool:
+    """Return whether an action or a person may put goods on the robot that the ledger misses."""
+    return any(leg.kind == OrderKind.ACT or leg.work.confirm for leg in order.legs)
+
+
+def unbind_if_out_of_reach(order: OrderRecord, reason: str) -> None:
+    """Let another robot go on if this one can never reach the next load, and is surely empty."""
+    if as_reason(reason).code is OrderReason.PLACE_OUT_OF_REACH and not may_load_robot(order):
+        order.bound_robot = ''
