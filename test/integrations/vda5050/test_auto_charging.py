@@ -48,7 +48,8 @@ def test_a_vehicle_that_does_not_take_start_charging_is_left_alone_and_works(
     assert len({action['actionId'] for message in rig.told('instantActions')
                 for action in message['actions']
                 if action['actionType'] == 'startCharging'}) == count
-    assert not rig.vehicle.conditions()
+    warnings = [(one.level, one.kind) for one in rig.vehicle.conditions()]
+    assert warnings == [(1, '')] * (is_listed and answers)  # the error of its failed action
     rig.send(CommandKind.CHARGE, 0, place='here')
     assert rig.run(5.0, lambda: vehicle.charging) < 5.0
     vehicle.battery = 1.0
