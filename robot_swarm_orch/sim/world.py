@@ -253,6 +253,8 @@ class World:
         self._renew_scanners()
         self.obstacles = tuple(obstacles)
         self._touching = frozenset()
+        # Each gets the robot, a request to its payload device, and whether that action has begun.
+        self.request_listeners = []
         self._payloads = tuple(PayloadDevice(self, i) for i in range(count))
         self._working, self._masses_kg = set(), [0.0] * count
         self.day = OrdinaryDay(
@@ -640,6 +642,9 @@ class World:
 
     def request_load(self, robot: int, request: LoadRequest) -> None:
         """Hand a request to a robot's payload device; a repeated `action_id` starts nothing."""
+        is_known = self._payloads[robot].knows(request.action_id)
+        for listener in self.request_listeners:
+            listener(self.robots[robot], request, is_known)
         self._payloads[robot].request(request)
         self._working.add(robot)
 

@@ -74,6 +74,10 @@ class PayloadDevice:
             counts[request.order_id] = counts.get(request.order_id, 0) + 1
             self._note(f'{request.action.name.lower()}_started')
 
+    def knows(self, action_id: str) -> bool:
+        """Return whether an action has begun here, so that a request for it is a repetition."""
+        return action_id in self._seen
+
     def _pause_or_resume(self, request: LoadRequest) -> None:
         """Halt or continue the action that a request names; charging and docking go on."""
         running, now_s = self._request, self._world.time_s

@@ -18,6 +18,7 @@ BASIC_CHECKERS: Tuple[CheckerClass, ...] = (
     consensus.OneHistory,
     bodies.Doorways,
     stops.EmergencyStops,
+    stops.ActionsUnderStop,
     bodies.Orientations,
     bodies.LoadedSpeed,
 )

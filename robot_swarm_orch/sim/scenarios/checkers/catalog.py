@@ -40,6 +40,7 @@ CHECKERS: Tuple[CheckerClass, ...] = (
     robot_control.RejectedProcesses,
     robot_control.BlindDriving,
     stops.EmergencyStops,
+    stops.ActionsUnderStop,
     alarms.AlarmRules,
     # Orders and loads
     stock.Stock,
