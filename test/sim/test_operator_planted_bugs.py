@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.assignment.place_choice import PlaceChoice
 from robot_swarm_orch.coordinator.state import load_moves, load_rules, stock_commands
 from robot_swarm_orch.sim.verification.random_operator.trial import record
 from robot_swarm_orch.types import OrderKind
+from values_of_checks import values_that_miss
 
 SEEDS = 400
 
@@ -104,16 +105,30 @@ BUGS = {
 }
 
 
+def search(plant):
+    """Return the recording of the first seed that shows a bug which has been planted."""
+    finding, known = BUGS[plant]
+    for seed in dict.fromkeys((*known, *range(1, SEEDS + 1))):
+        recording = record(seed)
+        found = '\n'.join(recording.result.violations)
+        if re.search(finding, found):
+            if seed not in known:
+                warnings.warn(f'list seed {seed} for {plant.__name__} in BUGS, to save time')
+            return recording
+        assert 'TypeError' not in found and 'AttributeError' not in found, 'the plant is outdated'
+    pytest.fail(f'{plant.__name__} was not found in {SEEDS} seeds')
+
+
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('plant', BUGS, ids=lambda plant: plant.__name__)
 def test_the_random_operator_finds_a_planted_bug(plant, monkeypatch):
     plant(monkeypatch)
-    finding, known = BUGS[plant]
-    for seed in dict.fromkeys((*known, *range(1, SEEDS + 1))):
-        found = '\n'.join(record(seed).result.violations)
-        if re.search(finding, found):
-            if seed not in known:
-                warnings.warn(f'list seed {seed} for {plant.__name__} in BUGS, to save time')
-            return
-        assert 'TypeError' not in found and 'AttributeError' not in found, 'the plant is outdated'
-    pytest.fail(f'{plant.__name__} was not found in {SEEDS} seeds')
+    assert search(plant)
+
+
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('plant', BUGS, ids=lambda plant: plant.__name__)
+def test_its_recording_shows_the_bug_under_every_value_of_checks(plant, monkeypatch):
+    plant(monkeypatch)
+    recording = search(plant)
+    assert values_that_miss(recording.scenario, BUGS[plant][0], recording.result.time_s) == []

@@ -32,6 +32,8 @@ from robot_swarm_orch.raft.leader import Leadership
 from robot_swarm_orch.sim.verification.profiles import FaultOptions
 from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 from robot_swarm_orch.types import Motion, OrderState, OrderStatus
+from values_of_checks import values_that_miss
+import yaml
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -287,16 +289,30 @@ FIRST_SEED = {node_freed_too_early: 3, vote_not_persisted: 24, stale_command_acc
               **dict.fromkeys(IN_RECOVERY, 4)}
 
 
-@pytest.mark.parametrize('plant', [
-    pytest.param(plant, marks=pytest.mark.tier('commit' if plant in SAMPLE else 'rotation'))
-    for plant in BUGS], ids=lambda plant: plant.__name__)
-def test_a_planted_bug_is_found_for_what_it_is(plant, monkeypatch):
-    plant(monkeypatch)
+def search(plant):
+    """Return the outcome of the first seed that shows a bug which has been planted."""
     faults = FaultOptions(profile=PROFILE.get(plant, ''))
     seeds = SAMPLE_SEEDS if plant in SAMPLE else SEEDS
     for seed in sorted(range(1, seeds + 1), key=lambda seed: seed != FIRST_SEED.get(plant)):
-        found = run_trial(Trial(seed, faults=faults)).violations
+        outcome = run_trial(Trial(seed, faults=faults))
+        found = outcome.violations
         if any(BUGS[plant] in text for text in found):
-            return
+            return outcome
         assert not any('TypeError' in text for text in found), 'the planted function is outdated'
     pytest.fail(f'{plant.__name__} was not found in {seeds} seeds')
+
+
+@pytest.mark.parametrize('plant', SAMPLE, ids=lambda plant: plant.__name__)
+def test_a_sample_of_the_planted_bugs_is_found(plant, monkeypatch):
+    plant(monkeypatch)
+    assert search(plant)
+
+
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('plant', BUGS, ids=lambda plant: plant.__name__)
+def test_a_planted_bug_is_found_for_what_it_is(plant, monkeypatch):
+    """It is also found under every other value of `checks`."""
+    plant(monkeypatch)
+    outcome = search(plant)
+    scenario = yaml.safe_load(outcome.scenario_yaml)
+    assert values_that_miss(scenario, BUGS[plant], outcome.virtual_s) == []

@@ -78,8 +78,8 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
             (len(site.storage) > 1 and bool(site.stations),
              'give the site a station and two storage places'),
             (not script.orders, 'remove `orders`, because the clients order by themselves'),
-            (script.checks <= {'overshoot'},
-             'remove `checks`, because the clients check progress by themselves')]
+            ('breakdowns' not in script.checks,
+             'remove `checks: breakdowns`, because the clients need all faults to end')]
     if actors.workers:
         needs += [(actors.clients is not None, 'add `clients: {}` beside the workers'),
                   (workers.suits(site), f'add this to the site: {workers.SITE}')]

@@ -5,6 +5,7 @@
 from typing import Optional
 
 from robot_swarm_orch.coordinator.outputs import Outputs
+from robot_swarm_orch.domain.operator_commands import Stranding
 from robot_swarm_orch.sim.checkers.log_checks import AckJudge
 from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
@@ -29,7 +30,7 @@ class Snapshots(FleetChecker):
         """Apply where it is needed, because it copies the whole state for most entries."""
         script = fleet.script
         return (script.check_log or script.actors.clients is not None
-                or any(_changes_destination(event) or _restores(event) for event in script.events))
+                or any(map(_needs_snapshots, script.events)))
 
     def __init__(self, fleet: ScenarioFleet):
         """Start with an empty log."""
@@ -55,15 +56,14 @@ class Snapshots(FleetChecker):
                 self._snapshots.compare(name, replica.state)
 
 
-def _changes_destination(event: Event) -> bool:
-    """Return whether the checkers of orders need to know if an event came in time."""
+def _needs_snapshots(event: Event) -> bool:
+    """Return whether an event restores a state, starts a rescue, or may change a destination."""
     command = event.command
-    return bool(isinstance(command, Amendment) and command.drop
-                or isinstance(command, Send) and command.values.get('drop'))
-
-
-def _restores(event: Event) -> bool:
-    return event.fault is not None and event.fault.kind in RESTORING
+    if event.fault is not None:
+        return event.fault.kind in RESTORING
+    if isinstance(command, Send):
+        return command.name == 'strand' or bool(command.values.get('drop'))
+    return isinstance(command, Stranding) or isinstance(command, Amendment) and bool(command.drop)
 
 
 class DurableOrders(FleetChecker):

@@ -38,7 +38,8 @@ class Progress(FleetChecker):
     @classmethod
     def applies(cls, fleet: ScenarioFleet) -> bool:
         """Apply on request, because a scenario may show a fleet that cannot finish."""
-        return not fleet.script.checks.isdisjoint(('liveness', 'features'))
+        is_requested = not fleet.script.checks.isdisjoint(('liveness', 'features'))
+        return is_requested and fleet.script.actors.clients is None  # `RecoveryCheck` does it
 
     def __init__(self, fleet: ScenarioFleet):
         """Derive the limits from the site and the fleet."""
