@@ -82,7 +82,7 @@ class ControlActions:
         most = min(MANY_ACTIONS, max(_FEW_ACTIONS, sheet.instant_states - _FEW_ACTIONS))
         return {
             self._charge: ((may_charge or loads.needs_instant_charge) and session.knows_limits
-                           and sheet.takes_instantly(self._charge)),
+                           and sheet.takes_instantly(self._charge) and not session.must_stop),
             'startPause': command == 'startPause',
             'stopPause': command == 'stopPause',
             'cancelOrder': self._must_cancel(state),

@@ -115,7 +115,8 @@ class VehicleAgent(VdaRobot):
         self.emergency_stop = 'REMOTE' if self.latch.by else 'NONE'
         self.gate.update(Conditions(
             is_stopped=bool(self.latch.by),
-            is_automatic=self.book.mode == Mode.AUTOMATIC and inputs.active and not inputs.rival,
+            is_automatic=(self.book.mode == Mode.AUTOMATIC and self.is_localized and inputs.active
+                          and not inputs.rival),
             has_lease=inputs.now_s < self.clock.until_s or self.config.finish_base,
             is_paused=self.paused, pauses_action=self.paused))
 

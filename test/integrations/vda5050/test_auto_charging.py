@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """A VDA 5050 vehicle that rests on a charger is told to charge, and docks first."""
 
+from dataclasses import replace
+
 import pytest
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import CommandKind, Outcome
+from robot_swarm_orch.types import CommandKind, EmergencyStop, Outcome
 from vda_rig import VdaRig
 
 DRAWING = {'name': 'hall', 'nodes': {'a': [0, 0], 'b': [3, 0]}, 'edges': [['a', 'b']]}
@@ -25,6 +27,26 @@ def sent(drawing):
 def test_start_charging_is_sent_once_and_only_on_a_charger(kind, count):
     _, instant = sent({'places': {'here': [kind, 'a']}})
     assert instant.count('startCharging') == count
+
+
+def test_start_charging_is_not_repeated_under_an_emergency_stop():
+    rig = VdaRig(load_site({**DRAWING, 'places': {'here': ['parking', 'a']}}))
+    rig.run(3.0)
+    accept = rig.robot_side.instant_actions.accept
+    rig.robot_side.instant_actions.accept = lambda action: (
+        action.kind != 'startCharging' and accept(action))  # as if it were lost
+    sheet = rig.vehicle.ears.sheet
+    rig.vehicle.ears.sheet = replace(sheet, actions=sheet.actions - {'startCharging'})
+    rig.send(CommandKind.CHARGE, 0, place='here')
+    rig.run(1.0)
+    rig.tick(stops=(EmergencyStop('panel', 1, True),))
+
+    def count():
+        return sum(action['actionType'] == 'startCharging' for message in rig.told(
+            'instantActions') for action in message['actions'])
+    before = count()
+    rig.run(5.0)
+    assert count() == before > 0
 
 
 def test_a_vehicle_docks_by_fine_positioning():
