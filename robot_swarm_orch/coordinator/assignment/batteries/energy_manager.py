@@ -13,6 +13,7 @@ from math import inf
 from typing import Collection, Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.coordinator.assignment.batteries.charger_health import FULL
 from robot_swarm_orch.coordinator.assignment.batteries.charging import (
     ChargingPlan, plan_charging)
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast, UNMEASURED
@@ -171,8 +172,10 @@ class EnergyManager:
     def _recall(self, order: OrderRecord) -> List[object]:
         forecast, name = self._forecast, order.robot
         if order.state in saga.CARRYING:
-            is_short_cut = forecast.to_charger(name) < self._view.battery(name)
-            if is_short_cut and not forecast.is_full(name):
+            battery, to_charger = self._view.battery(name), forecast.to_charger(name)
+            # It would be back here with no more than now, and be recalled again.
+            is_futile = battery + to_charger >= FULL and battery >= forecast.for_leg(order)
+            if to_charger < battery and not (is_futile or forecast.is_full(name)):
                 self.loaded[name] = self._needs(order)
             return []
         if self._view.why_not_begin(name) or order.state == saga.State.WORKING and (
