@@ -181,6 +181,9 @@ class Places(Phase):
             if other != place and not view.why_no_drop(order, other):
                 return self._redirect(order, [other], claims.places,
                                       why_failed(order) or OrderReason.NEAREST_FREE())
+        if place and view.may_interrupt and (
+                why := self.state.slots.why_taken(place, order.order_id)):
+            return [events.OrderRedirected(order.order_id, '', why)]
         if not place and view.may_interrupt:
             claims.detained.setdefault(order.robot, OrderReason.NO_PLACE(
                 why=OrderReason.STORAGE_FULL(load=order.load)))
