@@ -308,8 +308,10 @@ class StockChecker(Checker):
                     and pallet.spot in (None, Spot(first.pick)))
         is_under_way = any(job.order == first.order and self._floor.on(robot) is pallet
                            for robot, job in before.jobs.items())
+        # Where a load enters the site, only the sequence of all its orders can tell.
+        linked = chain if pallet.spot is None else chain[:turn + 1]
         if not (is_ready or is_under_way) or any(
-                one.drop != following.pick for one, following in zip(chain[:turn], chain[1:])):
+                one.drop != following.pick for one, following in zip(linked, linked[1:])):
             return
         # Earlier orders that form a round trip can still run if the load comes back onto it.
         if is_under_way or chain[turn].pick != first.pick or {
