@@ -11,6 +11,7 @@ from robot_swarm_orch.operations.insight.why import Answer
 from robot_swarm_orch.sim.checkers.breakdown_checks import BreakdownChecker, OrderFacts
 from robot_swarm_orch.sim.checkers.feasibility import Floor, Job, Robot
 from robot_swarm_orch.sim.checkers.remaining_roadmap import Nodes
+from robot_swarm_orch.sim.checkers.transport_checks import original_of
 from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
 from robot_swarm_orch.sim.engine.checkers.reservations import NodeOwners
 from robot_swarm_orch.sim.engine.participants import Observer
@@ -122,15 +123,17 @@ class Breakdowns(FleetChecker, Observer):
         """Return where a robot may deliver, return or store its load; None if it has none."""
         for name, last in self._loads.items():
             if last.robot == robot and last.kind != 'drop':
-                order = self._orders[name]
-                return self._nodes(order.drop, *order.alternates, last.place, *(
-                    set(self._fleet.site.storage) - {one.place for one in self._loads.values()}))
+                order = self._orders.get(original_of(name))  # None: an event has submitted it
+                drops = () if order is None else (order.drop, *order.alternates)
+                empty = set(self._fleet.site.storage) - {one.place for one in self._loads.values()}
+                return self._nodes(*drops, last.place, *empty)
         return None
 
     def _nodes(self, *names: str) -> Nodes:
+        """Return the nodes of some places and groups, without those that a site change adds."""
         site = self._fleet.site
         return frozenset(site.places[place].node for name in names
-                         for place in site.place_groups.get(name, (name,)))
+                         for place in site.place_groups.get(name, (name,)) if place in site.places)
 
     def _facts(self, order: Order) -> OrderFacts:
         history, last = self._fleet.history[order.order_id], self._loads.get(order.order_id)
