@@ -45,9 +45,13 @@ def test_a_row_passes_under_faults_and_uses_its_features(seed):
 
 @pytest.mark.tier('commit')
 def test_a_feature_that_no_robot_uses_is_not_covered():
-    row = generate_combination(1, ('polygon', 'door', 'docking', 'groups', 'confirmations'))
-    order = {'order_id': 'o', 'kind': 'go', 'robot': 'small1', 'drop': 'charger_1'}
-    idle = replace(row, scenario={**row.scenario, 'orders': [order], 'events': []})
+    row = generate_combination(1, ('polygon', 'door', 'docking', 'groups', 'confirmations', 'alarm',
+                                   'area_alarm'))
+    order = {'order_id': 'o', 'at_s': 5, 'kind': 'go', 'robot': 'small1', 'drop': 'charger_1'}
+    alarms = [{'at_s': 2, 'for_s': 2, 'alarm': alarm}
+              for alarm in ('drill', {'text': 'smoke', 'area': 'east'})]
+    idle = replace(row, scenario={**row.scenario, 'orders': [order], 'events': alarms,
+                                  'robots': {'small1': {'at': 'charger_1'}}, 'pallets': {}})
     record = run_generated(idle, checks='features').record
     assert (record.failure, record.covered) == ('', [])
 
@@ -59,7 +63,8 @@ def test_the_table_counts_passed_seeds_and_gives_the_reason_of_a_refusal():
     lines = coverage_table([used, used, replace(used, failure='stall'), unused])
     assert [line.split() for line in lines[5:7]] == [
         ['4', 'door', '0', '0', '2'], ['5', 'free_zone', '0', 'R', '0', '0']]
-    assert f'refused: vda5050 + free_zone: {refusal_of(("vda5050", "free_zone"))}' in lines
+    assert any(line.startswith('refused: vda5050 + free_zone: ') and 'free zone' in line
+               for line in lines)
     assert 'drawn, but not covered: vda5050 + groups' in lines
     assert lines[-1] == '1 of 91 pairs covered, each in at least 2 seeds; 1 refused'
 

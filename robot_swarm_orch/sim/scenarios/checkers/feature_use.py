@@ -76,6 +76,9 @@ class FeatureUse(FleetChecker):
         site, robot, node = self._fleet.world.site, self._fleet.robots[name], self._node_of(name)
         parts = filter(None, (part_named(area, site) for area in self._alarms.areas if area))
         needed = {node, robot.report.goal if robot.report else node}
+        # An alarm does nothing to a robot that is off, or rests without an order.
+        is_active = robot.agent is not None and robot.report is not None and bool(
+            robot.report.order_id or robot.report.goal >= 0)
         return {'door': node in site.guards and not site.guards[node].is_lift,
-                'alarm': '' in self._alarms.areas,
-                'area_alarm': any(needed & part.nodes for part in parts)}
+                'alarm': is_active and '' in self._alarms.areas,
+                'area_alarm': is_active and any(needed & part.nodes for part in parts)}
