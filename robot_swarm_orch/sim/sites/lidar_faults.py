@@ -14,8 +14,8 @@ from scipy.spatial import cKDTree
 
 _RACK_M, _HALF_M = 1.0, 0.4  # spacing and half width
 _RACKS_SEEN = 4
-_CLOUD_SHARE = 0.2   # of the robots have a 3D lidar, which costs much CPU time
-_CAMERA_SHARE = 0.1  # have a depth camera too
+_CLOUD_SHARE = 0.125  # of the robots have a 3D lidar, which costs much CPU time
+_CAMERA_SHARE = 0.04  # have a depth camera too
 _CLEAR_M = 2.0  # from the center of a rack to the nearest lane, along x or y
 
 
