@@ -176,7 +176,8 @@ class OrderDispatch:
         """Return whether it has just rejected an action, and may count itself off the node."""
         order = self._session.order
         return (Concession.APPROACH in self._session.fallbacks.made and order.rejection is not None
-                and bool(order.stops[0].actions) and not self._stops.is_on(self._node, pose))
+                and bool(order.stops[0].actions) and not self._stops.is_on(self._node, pose)
+                and not self._stops.has_dock(self._node))
 
     def _actions(self) -> Tuple[Action, ...]:
         session = self._session

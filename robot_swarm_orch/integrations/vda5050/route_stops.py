@@ -56,11 +56,17 @@ class RouteStops:
         is_told = self._session.sheet.takes(DEVIATION) and (
             Concession.NO_TOLERANCES not in conceded)
         is_between = off_m > (self._config.position_error_m if is_told else _ON_NODE_M)
-        if is_between and not actions and Concession.KNOWN_START not in conceded:
-            stop = Stop(node, self._config.position_error_m, at=(pose.x_m, pose.y_m))
+        may_be_temporary = not actions or not is_told and self.has_dock(node)
+        if is_between and may_be_temporary and Concession.KNOWN_START not in conceded:
+            stop = Stop(node, self._config.position_error_m, at=(pose.x_m, pose.y_m),
+                        actions=actions)
         else:
             stop = Stop(node, off_m + self._options.deviation_m, actions=actions)
         return self._facing(stop, pose)
+
+    def has_dock(self, node: int) -> bool:
+        """Return whether a vehicle works off a node, where its docking has taken it."""
+        return any(dock.distance_m > 0.0 for dock in self.site.docks_at(node))
 
     def is_on(self, node: int, pose: Pose) -> bool:
         """Return whether any vehicle would count itself as being on a node."""
