@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Gives the robots of a generated scenario real bases, and its vehicles liberties."""
 
+from math import inf
 from random import Random
-from typing import Collection, Dict, Optional
+from typing import Collection, Dict, Optional, Set
 
 from robot_swarm_orch.integrations.vda5050.liberties.catalog import draw_liberties
 from robot_swarm_orch.sim.hardware.base_profiles import PROFILES as BASES
+from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.documents import Document
 
 LIBERTIES = 'liberties'
@@ -37,13 +39,15 @@ def vehicle_yaw_error_rad(base: str) -> float:
 
 def with_liberties(scenario: Document, has_slow_lanes: bool) -> Document:
     """Return a scenario whose VDA 5050 vehicles take liberties, but are fit for its site."""
-    has_speed_limits = has_slow_lanes or any(
-        'loaded_speed_mps' in kind for kind in scenario['site'].get('robots', {}).values())
+    site = load_site(scenario['site'])
+    needed = {'orientation', 'theta'} if site.has_polygons or site.driving else set()
+    if has_slow_lanes or site.loaded_limits().speed_mps < inf:
+        needed.add('maxSpeed')
     rng, robots = Random(f'liberties {scenario["seed"]}'), dict(scenario['robots'])
     readers = scenario['pallets']['readers']
     for name in [name for name, robot in robots.items() if robot.get('vda5050')]:
         liberties = draw_liberties(rng)
-        while 'lacks' in liberties or has_speed_limits and not _takes_speed_limits(liberties):
+        while 'lacks' in liberties or needed & _not_obeyed(liberties):
             liberties = draw_liberties(rng)
         robots[name] = {**robots[name], 'liberties': liberties}
         if not reports_labels(liberties):
@@ -52,9 +56,10 @@ def with_liberties(scenario: Document, has_slow_lanes: bool) -> Document:
     return {**scenario, 'robots': robots, 'pallets': {**scenario['pallets'], 'readers': readers}}
 
 
-def _takes_speed_limits(liberties: Document) -> bool:
-    return not ('ignores_max_speed' in liberties.get('quirks', ())
-                or 'maxSpeed' in liberties.get('unsupported', ()))
+def _not_obeyed(liberties: Document) -> Set[str]:
+    """Return the optional fields of an order that a vehicle rejects or ignores."""
+    is_ignored = 'ignores_max_speed' in liberties.get('quirks', ())
+    return {*liberties.get('unsupported', ()), *['maxSpeed'] * is_ignored}
 
 
 def reports_labels(liberties: Document) -> bool:
