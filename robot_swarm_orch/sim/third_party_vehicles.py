@@ -9,7 +9,7 @@ fleet's adapter.
 
 from dataclasses import dataclass, field, replace
 from math import dist, pi, sqrt
-from typing import Dict, List, Optional, Sequence, Tuple
+from typing import Dict, List, Mapping, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.domain.confirmations import TRIGGER
@@ -26,7 +26,7 @@ from robot_swarm_orch.integrations.vda5050.vehicle import Vehicle
 from robot_swarm_orch.integrations.vda5050.virtual import Faults, VirtualVehicle
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle, seen_from
 from robot_swarm_orch.sim.world import World
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.site import Place, Site
 from robot_swarm_orch.types import (
     LoadAction, LoadReading, LoadRequest, Motion, Odometry, Pose, STANDSTILL)
 
@@ -46,7 +46,8 @@ class Forks:
         """Start an action; a pick or drop that names no station is at the nearest place."""
         world, index = self._world, self._index
         if request.action in (LoadAction.PICK, LoadAction.DROP) and not request.place:
-            place = world.site.place_at(world.site.node_near(world.x[index], world.y[index]))
+            place = _meant(world.site.places_at(world.site.node_near(
+                world.x[index], world.y[index])), dict(request.parameters))
             request = replace(request, place=place.name if place else '')
         self._awaits_trigger = request.action_name == TRIGGER
         world.request_load(index, replace(
@@ -60,6 +61,13 @@ class Forks:
     def reading(self) -> Optional[LoadReading]:
         """Return how far it is."""
         return self._world.load(self._index)
+
+
+def _meant(places: Sequence[Place], told: Mapping[str, object]) -> Optional[Place]:
+    """Return the one of a node's places that has the given height and side, else the first."""
+    return min(places, default=None, key=lambda place: (
+        place.side not in (None, told.get('side'))
+        or place.height_m not in (None, told.get('height', 0.0))))
 
 
 @dataclass

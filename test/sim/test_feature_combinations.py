@@ -45,8 +45,8 @@ def test_a_row_passes_under_faults_and_uses_its_features(seed):
 
 @pytest.mark.tier('commit')
 def test_a_feature_that_no_robot_uses_is_not_covered():
-    row = generate_combination(1, ('polygon', 'door', 'docking', 'groups', 'confirmations', 'alarm',
-                                   'area_alarm'))
+    row = generate_combination(1, ('polygon', 'door', 'docking', 'groups', 'confirmations',
+                                   'alarm', 'area_alarm'))
     order = {'order_id': 'o', 'at_s': 5, 'kind': 'go', 'robot': 'small1', 'drop': 'charger_1'}
     alarms = [{'at_s': 2, 'for_s': 2, 'alarm': alarm}
               for alarm in ('drill', {'text': 'smoke', 'area': 'east'})]
