@@ -3,6 +3,7 @@
 """What real bases and their localizers do with commands and poses. The figures are assumed."""
 
 from dataclasses import dataclass
+from math import inf
 from typing import Any, Dict, Tuple
 
 IDEAL = 'ideal'
@@ -20,6 +21,7 @@ class BaseProfile:
     jump_rad: float
     pose_error_m: float  # what the robot states: the jumps, and the drift between two estimates
     scan_age_s: float  # when a scan arrives; it is taken over that time, while the robot moves
+    speed_max_mps: float = inf  # faster, it drifts further between two estimates than it states
 
     @property
     def robot_settings(self) -> Dict[str, Any]:
@@ -30,5 +32,5 @@ class BaseProfile:
 
 PROFILES: Dict[str, BaseProfile] = {
     'typical': BaseProfile((0.05, 0.1), 0.02, 0.05, 0.01, 0.04, 0.015, 0.08, 0.1),
-    'harsh': BaseProfile((0.15, 0.25), 0.04, 0.15, 0.02, 0.1, 0.03, 0.16, 0.1),
+    'harsh': BaseProfile((0.15, 0.25), 0.04, 0.15, 0.02, 0.1, 0.03, 0.16, 0.1, 1.5),
 }

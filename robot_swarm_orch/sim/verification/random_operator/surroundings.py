@@ -6,6 +6,7 @@ from pathlib import Path
 from random import Random
 from typing import Collection, Optional, Tuple
 
+from robot_swarm_orch.sim.hardware.base_profiles import PROFILES as BASES
 from robot_swarm_orch.sim.sites.equipment import (
     base_among, base_features, LIBERTIES, pose_error_m, with_liberties)
 from robot_swarm_orch.sim.sites.lidar_faults import with_lidar_profiles
@@ -47,6 +48,8 @@ def with_surroundings(setup: Document, surroundings: Collection[str], folder: Pa
     if base := base_among(surroundings):
         scenario.update(site={**scenario['site'], 'pose_error_m': pose_error_m(base)},
                         world={**scenario['world'], 'base': base})
+        speed_mps = min(scenario['robot']['speed_mps'], BASES[base].speed_max_mps)
+        scenario['robot'] = {**scenario['robot'], 'speed_mps': speed_mps}
     if LIBERTIES in surroundings:
         *_, (name, robot) = scenario['robots'].items()
         scenario['robots'] = {**scenario['robots'], name: {**robot, 'vda5050': True}}
