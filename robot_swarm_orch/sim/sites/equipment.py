@@ -13,6 +13,7 @@ from robot_swarm_orch.util.documents import Document
 
 LIBERTIES = 'liberties'
 
+_INIT_POSITION_PARAMETERS = 5  # the action by which a vehicle changes its map in a lift
 _YAW_ERROR_RAD = 0.15  # a site's default
 _YAW_ERROR_JUMPS = 10  # slip and steering add several times the jump of a pose
 
@@ -43,6 +44,8 @@ def with_liberties(scenario: Document, has_slow_lanes: bool) -> Document:
     needed = {'orientation', 'theta'} if site.has_polygons or site.driving else set()
     if has_slow_lanes or site.loaded_limits().speed_mps < inf:
         needed.add('maxSpeed')
+    if site.rides:
+        needed.add('initPosition')
     rng, robots = Random(f'liberties {scenario["seed"]}'), dict(scenario['robots'])
     readers = scenario['pallets']['readers']
     for name in [name for name, robot in robots.items() if robot.get('vda5050')]:
@@ -57,9 +60,13 @@ def with_liberties(scenario: Document, has_slow_lanes: bool) -> Document:
 
 
 def _not_obeyed(liberties: Document) -> Set[str]:
-    """Return the optional fields of an order that a vehicle rejects or ignores."""
-    is_ignored = 'ignores_max_speed' in liberties.get('quirks', ())
-    return {*liberties.get('unsupported', ()), *['maxSpeed'] * is_ignored}
+    """Return the optional fields and actions that a vehicle rejects or ignores."""
+    fields = set(liberties.get('unsupported', ()))
+    if 'ignores_max_speed' in liberties.get('quirks', ()):
+        fields.add('maxSpeed')
+    if liberties.get('action_parameters', inf) < _INIT_POSITION_PARAMETERS:
+        fields.add('initPosition')
+    return fields
 
 
 def reports_labels(liberties: Document) -> bool:
