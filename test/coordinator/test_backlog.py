@@ -99,11 +99,11 @@ def waiting(order_id, placed_s, priority=100, deadline_s=0.0):
     return OrderRecord(order_id, '', 1, '', 'd', '', priority, deadline_s, 1000 * placed_s)
 
 
-def served(backlog, now_s, count):
+def served(backlog, now_s, count, stuck=('stuck',)):
     """Return the ids of the orders that one robot starts in turn."""
     order_ids = []
     for _ in range(count):
-        order_ids += backlog.look(1000 * now_s, now_s, without={'stuck'}).order_ids(0, 1)
+        order_ids += backlog.look(1000 * now_s, now_s, without=stuck).order_ids(0, 1)
         backlog.note_starts(order_ids[-1:], 1000 * now_s, now_s)
         backlog.drop(order_ids[-1])
     return order_ids
@@ -127,6 +127,14 @@ def test_every_eleventh_start_goes_to_the_oldest_order_even_if_one_can_never_sta
     order_ids = served(backlog, DAY_S, 35)
     assert {at: one for at, one in enumerate(order_ids) if 'wave' in one} == {
         20: 'wave0', 31: 'wave1'}
+
+
+def test_old_orders_for_an_absent_robot_do_not_use_up_the_promotions():
+    pinned = [waiting(f'pinned{n}', n) for n in range(50)]
+    backlog = Backlog(lambda order: Lane(int('pinned' in order.order_id)), [
+        *pinned, waiting('routine', 60), *(waiting(f'rush{n}', DAY_S, 255) for n in range(40))])
+    order_ids = served(backlog, DAY_S, 35, {order.order_id for order in pinned})
+    assert order_ids.index('routine') == 20
 
 
 def test_it_tells_how_many_orders_go_before_one_and_how_many_only_since_they_are_due():

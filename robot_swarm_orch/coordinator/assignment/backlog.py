@@ -225,7 +225,11 @@ class Backlog:
             self._overtakes = min(self._overtakes + overtakes, OVERTAKES - 1)
             return
         count, self._overtakes = divmod(self._overtakes + overtakes, OVERTAKES)
-        for row in starving[(-ranking.ages_s[starving]).argsort(kind='stable')[:count]].tolist():
+        oldest = starving[(-ranking.ages_s[starving]).argsort(kind='stable')]
+        # A lane whose promoted order still waits may be unable to start any, so others get a turn.
+        lanes = self._lane[:len(self._ids)]
+        in_other_lanes = oldest[~np.isin(lanes[oldest], lanes[is_promoted])]
+        for row in np.union1d(oldest[:count], in_other_lanes[:count]).tolist():
             self.promote(self._ids[row])
 
     def _rank(self, now_ms, now_s):
