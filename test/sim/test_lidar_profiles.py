@@ -16,6 +16,7 @@ from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.combinations import features_of, generate_combination
 from robot_swarm_orch.site.vehicles.footprints import rectangle
+from robot_swarm_orch.types import Pose
 
 # An aisle between two racks, with open floor ahead.
 AISLE = {'name': 'aisle', 'nodes': {f'n{x}': [x, 0] for x in range(0, 13, 3)},
@@ -129,6 +130,14 @@ def test_a_scenario_places_a_pallet_that_only_a_3d_lidar_stops_for():
     assert not run.finish().violations and run.fleet.world.v[0] > 0.0
     result, _ = drive('microscan3', obstacles=[pallet])
     assert 'r001 touches obstacle 1 (pallet)' in result.violations[0]
+
+
+def test_a_robot_that_is_set_down_elsewhere_is_not_blind():
+    run = prepare('lds01', orders=[])
+    run.advance(2.0)
+    run.fleet.world.set_down(0, Pose(6.0, 4.3, 0.0))
+    run.advance(1.0)
+    assert not np.isnan(run.fleet.robots['r001'].agent.situation.scan.ranges_m).any()
 
 
 def reading(lidars, *obstacles, **keys):

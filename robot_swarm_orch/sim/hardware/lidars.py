@@ -167,6 +167,16 @@ class Lidar:
         self._due_s = -inf
         self._last: Optional[Reading] = None
 
+    @property
+    def robot_at(self) -> complex:
+        """Return where its robot really is [m]."""
+        return complex(self._world.x[self._robot], self._world.y[self._robot])
+
+    def drop_pending(self) -> None:
+        """Lose the scan that was taken and is not sent yet."""
+        if self.fault is not LidarFault.FROZEN:
+            self._last = None
+
     def poll(self) -> Optional[Reading]:
         """
         Return the driver's newest message, if there is a new one.
