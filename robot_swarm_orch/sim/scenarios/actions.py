@@ -27,6 +27,7 @@ from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.sim.scenarios.request_client import RequestClient
 from robot_swarm_orch.sim.scenarios.result import EventResult
 from robot_swarm_orch.sim.stock_clerk import answer_differences, answer_vanished_loads
+from robot_swarm_orch.types import Order
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.sections import Section
 
@@ -89,7 +90,8 @@ class Director:
         fleet = self._fleet
         self.injector.step()
         due_s = fleet.now_s + _ROUNDING_S
-        while self._orders and self._orders[0].at_s <= due_s and not self._unreported:
+        while (self._orders and self._orders[0].at_s <= due_s and not self._unreported
+               and not self._awaits_site_change(self._orders[0].order)):
             fleet.submit(self._orders.popleft().order)
         due, self._postponed = self._postponed, []
         while self._events and self._events[0][0] <= due_s:
@@ -103,6 +105,14 @@ class Director:
             self._recover()
         self._floor.step()
         fleet.serve_client()
+
+    def _awaits_site_change(self, order: Order) -> bool:
+        """Return whether an order names a place that a site change under way will add."""
+        leader = self._fleet.leading_replica()
+        if leader is None or leader.site.following is None:
+            return False
+        return any(name in leader.site.following.places and name not in leader.site.places
+                   for name in (order.pick, order.drop))
 
     def _recover(self) -> None:
         """Let a person answer guided recovery, once the leader has answered all commands."""
