@@ -7,7 +7,7 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.reasons import NOBODY
 from robot_swarm_orch.operations.attention.listing import rows_of
 from robot_swarm_orch.sim.checkers.attention_checks import AttentionChecker, Body, UNLISTED
-from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios import clean_up, load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.generator import PERIODS
 from robot_swarm_orch.sim.verification.random_operator.trial import record
@@ -144,3 +144,13 @@ def test_the_clean_up_does_not_restart_a_blind_robot_whose_row_asks_for_cleaning
         'events': [{'at_s': 1, 'cover_lidar': 'r1'}], 'actors': {'clean_up_from_s': 5}}))
     assert not [event for event in result.events if event.text.startswith('kill')]
     assert 'not_settled' in result.violations[0]
+
+
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('codes, restarts', [((), 0), (('scan_blind',), 1)])
+def test_a_person_restarts_a_robot_only_for_a_row_that_asks_for_it(codes, restarts, monkeypatch):
+    monkeypatch.setattr(clean_up, '_ASK_FOR_RESTART', codes)
+    result = run_scenario(load_scenario({
+        **BURIED, 'site': {**BURIED['site'], 'deep_lanes': {}}, 'lidars': 'rplidar_a1',
+        'duration_s': 21, 'expect': [], 'actors': {'restarts_on_request': True}}))
+    assert [event.text for event in result.events] == ['kill r1'] * restarts

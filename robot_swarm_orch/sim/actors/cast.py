@@ -45,6 +45,7 @@ class ActorSetup:
     plugins: bool = False
     clean_up_from_s: Optional[float] = None  # see `sim/scenarios/stall_check.py`
     checks_attention: bool = False  # see `sim/scenarios/attention_check.py`
+    restarts_on_request: bool = False  # see `sim/scenarios/clean_up.py`
 
 
 def with_plugins(options: FleetOptions, plugins: FaultyPlugins) -> FleetOptions:

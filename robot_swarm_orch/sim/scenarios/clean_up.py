@@ -8,7 +8,7 @@ other help would hide a fleet that cannot go on by itself, and does not say so.
 """
 
 from collections import Counter
-from typing import Dict, Iterator
+from typing import Callable, Dict, Iterator, Set
 
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.lane_stock import is_enclosed, occupied
@@ -18,12 +18,14 @@ from robot_swarm_orch.domain.recovery import Incident, PlanRecovery
 from robot_swarm_orch.operations.attention.listing import rows_of
 from robot_swarm_orch.operations.attention.row import Row
 from robot_swarm_orch.operations.insight.cause_table import Why
+from robot_swarm_orch.sim.engine.participants import Observer
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.util.documents import Document
 
 _ROUNDS_TO_RETURN = 4  # a robot that still needs recovery after so many rounds is taken away
 _RESTART_S = 1.0
+_LOOK_S = 10.0  # as long as such a row lasts before it is shown
 _ASK_FOR_RESTART = (Why.SCAN_REMEMBERED.name, Why.WAY_REMEMBERED.name)
 _ASK_FOR_CHARGE = ('battery', Why.BATTERY.name, Why.NEARLY_EMPTY.name)
 
@@ -88,6 +90,27 @@ class CleanUp:
             if incident.load_choices:
                 answers['load_is'] = recovery.GONE if incident.load_id else recovery.DONE
             yield {'send': {'recover': {'robot': name, **answers}}}
+
+
+class RestartsOnRequest(Observer):
+    """A person who does nothing but restart robots that the list names twice for that."""
+
+    def __init__(self, fleet: ScenarioFleet, add: Callable[[Document], None]):
+        """Begin before the first look at the list; add: queues an event."""
+        self._fleet, self._add, self._look_s = fleet, add, _LOOK_S
+        self._named: Set[str] = set()
+
+    def observe(self) -> None:
+        """Look at the list, if that is due."""
+        fleet = self._fleet
+        if fleet.now_s < self._look_s:
+            return
+        self._look_s = fleet.now_s + _LOOK_S
+        named = {name for row in rows_of(fleet.picture()) if row.code in _ASK_FOR_RESTART
+                 for name in row.robots}
+        for name in sorted(named & self._named):
+            self._add({'at_s': round(fleet.now_s, 2), 'kill': name, 'for_s': _RESTART_S})
+        self._named = named - self._named
 
 
 def _reopenings(leader: Replica) -> Iterator[Document]:

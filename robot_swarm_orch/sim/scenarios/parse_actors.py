@@ -51,7 +51,7 @@ def _actors(top: Section) -> ActorSetup:
                                      for key in ('stops_from_s', 'clean_up_from_s'))
     return ActorSetup(clients if 'clients' in given else None, stops_from_s,
                       given.flag('workers'), given.flag('plugins'), clean_up_from_s,
-                      given.flag('checks_attention'))
+                      given.flag('checks_attention'), given.flag('restarts_on_request'))
 
 
 def _check_needs(top: Section, site: Site, script: Script) -> None:

@@ -24,6 +24,7 @@ from robot_swarm_orch.sim.scenarios.actions import Director
 from robot_swarm_orch.sim.scenarios.attention_check import CheckedEnding
 from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.sim.scenarios.checking import Checker
+from robot_swarm_orch.sim.scenarios.clean_up import RestartsOnRequest
 from robot_swarm_orch.sim.scenarios.encounters import EncounterLog
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
@@ -85,6 +86,8 @@ class Run:
         if script.actors.clean_up_from_s is not None:
             self.observers.append((CheckedEnding if script.actors.checks_attention else Ending)(
                 fleet, script.actors.clean_up_from_s, self.director.add_written))
+        if script.actors.restarts_on_request:
+            self.observers.append(RestartsOnRequest(fleet, self.director.add_written))
         self.observers += [one for one in fleet.judges.members if isinstance(one, Observer)]
 
     def every(self, period_s: float, sample: Callable[[], object]) -> None:

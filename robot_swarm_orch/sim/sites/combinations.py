@@ -115,6 +115,7 @@ def _equipped(scenario: Document, features: Collection[str], keeps_out: bool) ->
     if 'lidars' in features:
         scenario = with_lidars(scenario, [name for name, one in scenario['robots'].items()
                                           if not (keeps_out and one['vda5050'])])
+        scenario['actors'] = {'restarts_on_request': True}
     if NARROW in features:
         scenario = with_narrow_lanes(scenario)
     return with_relays(scenario) if 'relays' in features else scenario
