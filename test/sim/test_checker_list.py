@@ -13,6 +13,7 @@ from robot_swarm_orch.edge.actuation_gate import ActuationGate
 from robot_swarm_orch.edge.control.orientation import PrescribedDirection
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.task_runner import TaskRunner
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
@@ -189,3 +190,11 @@ def test_a_planted_bug_is_found_under_every_value_of_checks(case, monkeypatch):
 @pytest.mark.parametrize('delay_s', [0.0, 0.1, 0.2])
 def test_a_vehicle_that_is_paused_after_its_order_was_sent_begins_no_pick(delay_s):
     assert violations(stop_at_the_pick(delay_s, **VEHICLE)) == ()
+
+
+def test_every_rule_that_a_part_of_the_simulator_holds_is_reported():
+    fleet = Run(load_scenario({**MOVE, 'authentication': True, 'relays': 2})).fleet
+    reported = {id(rule) for checker in fleet.judges.members for rule in checker.rules}
+    held = [rule for part in (fleet, *vars(fleet).values())
+            for rule in getattr(part, '__dict__', {}).values() if isinstance(rule, Checker)]
+    assert held and {id(rule) for rule in held} <= reported

@@ -55,6 +55,8 @@ class SimFleet(FleetBase):
         if options.relays:
             self.relays = start_relays(self, self.relayed_peers)
         self.judges.start(judges)
+        if self.authentication:
+            self.judges.add_rule('signatures', self.authentication)
         for name, rule in self.relays.checkers.items() if self.relays else ():
             self.judges.add_rule(name, rule)
         for index, name in enumerate(self.world.robots):
