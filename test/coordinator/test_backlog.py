@@ -137,6 +137,15 @@ def test_old_orders_for_an_absent_robot_do_not_use_up_the_promotions():
     assert order_ids.index('routine') == 20
 
 
+def test_promotions_that_pile_up_behind_a_closure_do_not_bury_a_rush_order():
+    blocked = [waiting(f'blocked{n}', n) for n in range(20)]
+    backlog = Backlog(lambda order: Lane(0), [
+        *blocked, *(waiting(f'rush{n}', DAY_S, 255) for n in range(250))])
+    served(backlog, DAY_S, 200, {order.order_id for order in blocked})
+    order_ids = served(backlog, DAY_S, 33)
+    assert [n for n, order_id in enumerate(order_ids) if 'blocked' in order_id] == [0, 11, 22]
+
+
 def test_it_tells_how_many_orders_go_before_one_and_how_many_only_since_they_are_due():
     backlog = Backlog(lambda order: Lane(0))
     for order_id, placed_ms, deadline_s in (

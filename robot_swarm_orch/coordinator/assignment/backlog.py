@@ -150,6 +150,7 @@ class Backlog:
         # placed_ms, priority, deadline_s, must_begin_s, whether it is promoted
         self._terms = np.zeros((5, _ROOM))
         self._promoted = set()  # ids; they stay while their orders have a robot
+        self._starved = {}  # ids of the waiting orders that were promoted for their age
         self._overtakes = 0
         self._ranked_at = self._ranking = None
         self._lane = np.zeros(_ROOM, dtype=np.int64)
@@ -186,6 +187,7 @@ class Backlog:
 
     def drop(self, order_id) -> None:
         """Forget an order that waits no more; another takes its row."""
+        self._starved.pop(order_id, None)
         row = self._rows.pop(order_id, None)
         if row is None:
             return
@@ -201,9 +203,14 @@ class Backlog:
 
     def promote(self, order_id) -> None:
         """Put a waiting order above all priorities and deadlines, until `forget`."""
+        self._starved.pop(order_id, None)
+        self._set_promoted([order_id], True)
+
+    def _set_promoted(self, order_ids, is_promoted) -> None:
         self.version += 1
-        self._promoted.add(order_id)
-        self._terms[4, self._rows[order_id]] = True
+        for order_id in order_ids:
+            (self._promoted.add if is_promoted else self._promoted.discard)(order_id)
+            self._terms[4, self._rows[order_id]] = is_promoted
 
     def forget(self, order_id) -> None:
         """Forget the promotion of an order that has ended."""
@@ -216,21 +223,29 @@ class Backlog:
             return
         ranking, is_promoted = self._rank(now_ms, now_s), self._terms[4, :len(self._ids)] > 0.0
         overtakes = int(((ranking.head_starts_s[rows] > 0.0) & ~is_promoted[rows]).sum())
+        if served := [self._ids[row] for row in rows if self._ids[row] in self._starved]:
+            # Promotions pile up while their orders are blocked. The others wait for the next turn.
+            self._starved = {name: None for name in self._starved if name not in served}
+            self._set_promoted(self._starved, False)
         if not overtakes:
             return
+        is_promoted[[self._rows[order_id] for order_id in self._starved]] = True
         is_starving = (ranking.ages_s >= PATIENCE_S) & ~is_promoted
         is_starving[rows] = False
         starving = np.flatnonzero(is_starving)
-        if not len(starving):
+        if not len(starving) and not self._starved:
             self._overtakes = min(self._overtakes + overtakes, OVERTAKES - 1)
             return
         count, self._overtakes = divmod(self._overtakes + overtakes, OVERTAKES)
+        if not count:
+            return
         oldest = starving[(-ranking.ages_s[starving]).argsort(kind='stable')]
         # A lane whose promoted order still waits may be unable to start any, so others get a turn.
         lanes = self._lane[:len(self._ids)]
         in_other_lanes = oldest[~np.isin(lanes[oldest], lanes[is_promoted])]
         for row in np.union1d(oldest[:count], in_other_lanes[:count]).tolist():
-            self.promote(self._ids[row])
+            self._starved[self._ids[row]] = None
+        self._set_promoted(self._starved, True)
 
     def _rank(self, now_ms, now_s):
         """Return the _Ranking of all orders; a round computes it once, unless they change."""
@@ -245,6 +260,11 @@ class Backlog:
         level_s, age_s = _levels_and_ages_s(now_ms, ranking.now_s, since_ms, *urgency,
                                             order_id in self._promoted)
         return float(AGE_WEIGHT * (age_s + level_s + ranking.head_starts.of(level_s, age_s)))
+
+    def level_s(self, order_id, now_ms, now_s, since_ms, urgency) -> float:
+        """Return the level of such an order: its urgency without its age [s of waiting]."""
+        return float(_levels_and_ages_s(now_ms, now_s, since_ms, *urgency,
+                                        order_id in self._promoted)[0])
 
     def most_urgent_first(self, order_ids, now_ms, now_s) -> list:
         """Return some ids of waiting orders, sorted by their bonus."""

@@ -106,6 +106,12 @@ class OrderQueue:
             order.order_id, self._view.now_ms, self._view.parts.ros_time(),
             self.later.since_ms(order), self.urgencies.of(order))
 
+    def level_s(self, order: OrderRecord) -> float:
+        """Return how urgent an order is, whatever its age."""
+        return self.backlog.level_s(
+            order.order_id, self._view.now_ms, self._view.parts.ros_time(),
+            self.later.since_ms(order), self.urgencies.of(order))
+
     def note_starts(self, order_ids: Iterable[str]) -> None:
         """Take in the orders that get a robot in this round."""
         self.backlog.note_starts(order_ids, self._view.now_ms, self._view.parts.ros_time())

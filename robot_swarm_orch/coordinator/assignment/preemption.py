@@ -5,8 +5,8 @@ Which robots a more urgent order may take away from others before anything was t
 
 Only robots on the way to a pick, to work or to a place, with an order of one leg or in its first
 leg, and only for an order whose priority is higher by the configured gap. Since a priority must be
-higher, no two orders take a robot from each other for ever. It must also be more urgent, so an
-order that was promoted (`backlog.py`) keeps its robot.
+higher, no two orders take a robot from each other for ever. Its level must also be higher, so an
+order that was promoted (`backlog.py`) keeps its robot. Age alone protects no order.
 
 Orders are shared out by more than priority: age and deadlines count, and the way. So an idle robot
 may fall to an order from which a more urgent one would take it at once. Who has just been given a
@@ -64,7 +64,7 @@ def takeovers(state, orders, gap: int, cost_s, given=_NOBODY, may_begin=lambda o
     orders: waiting OrderRecords that no idle robot got. cost_s: function from a robot's name and
     an order to what the way costs it [s], None if it can't go now. given: see `candidates`.
     may_begin: asked of each order that could have a robot; who may not leaves it to others.
-    urgency_s: see `Backlog.urgency_s`. priority: of an order, if it may have inherited one.
+    urgency_s: see `Backlog.level_s`. priority: of an order, if it may have inherited one.
     """
     orders = sorted(orders, key=lambda order: (-priority(order), order.placed_ms, order.order_id))
     if gap <= 0 or not orders:

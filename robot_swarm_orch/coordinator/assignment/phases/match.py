@@ -193,7 +193,7 @@ class _Offers:
                   if priority(order) >= least and all(way_s(one, order) is None for one in idle)]
         proposals: Proposals = []
         for robot, loser, order in takeovers(view.state, takers, gap, way_s, self.given,
-                                             self.claim_places, self._queue.urgency_s, priority):
+                                             self.claim_places, self._queue.level_s, priority):
             code = OrderReason.AHEAD_OF if robot in self.given else OrderReason.TAKEN_FROM
             if robot not in self.given:
                 proposals.append(
