@@ -10,7 +10,6 @@ the same processes.
 import asyncio
 import atexit
 from functools import partial
-import inspect
 import os
 from pathlib import Path
 import shutil
@@ -20,13 +19,11 @@ import time
 from typing import Any, Callable, Dict, Iterable, List, Optional, Set, Tuple
 
 from ament_index_python.packages import get_package_prefix, PackageNotFoundError
-from launch import Action, LaunchContext, LaunchDescription, LaunchDescriptionEntity
+from launch import Action, LaunchDescription
 from launch.actions import (
-    DeclareLaunchArgument, GroupAction, IncludeLaunchDescription, LogInfo, OpaqueFunction,
-    PopLaunchConfigurations, PushLaunchConfigurations, SetEnvironmentVariable, Shutdown,
-    TimerAction)
+    DeclareLaunchArgument, GroupAction, LogInfo, OpaqueFunction, PopLaunchConfigurations,
+    PushLaunchConfigurations, SetEnvironmentVariable, Shutdown, TimerAction)
 from launch.substitutions import LaunchConfiguration
-from launch.utilities import normalize_to_list_of_substitutions, perform_substitutions
 from launch_ros.actions import Node, PushRosNamespace
 from launch_ros.parameter_descriptions import Parameter
 from robot_swarm_orch.about import resolve_files, resolve_pages
@@ -146,43 +143,23 @@ def described(arguments: Dict[str, Tuple[str, str]],
             parameter for parameter, name in ARGUMENT_OF.items()
             if name in every and given[name] == every[name][0])
         given['inherits'] = bool(context.launch_configurations.get('global_params'))
-        undeclared = UndeclaredArguments(every, ARGUMENT_OF)
         try:
-            undeclared.reject(passed_to(description, context))
+            ignored = UndeclaredArguments(every, ARGUMENT_OF).warnings(
+                context.launch_configurations)
             plans = plan_of(given)
-            last = [*(more(given) if more else ()), *(
-                LogInfo(msg=text) for text in undeclared.warnings(context.launch_configurations))]
+            last = [*(more(given) if more else ()), *(LogInfo(msg=text) for text in ignored)]
             return actions((plans,) if isinstance(plans, FleetPlan) else plans, given) + last
         except ConfigError as error:
             error.args = (resolve_pages(str(error)),)  # launch prints it
             raise
 
     # An include has no scope of its own: our defaults must not become those of the next file.
-    description = LaunchDescription([
+    return LaunchDescription([
         PushLaunchConfigurations(),
         *(DeclareLaunchArgument(name, default_value=default, description=resolve_files(text))
           for name, (default, text) in every.items()),
         OpaqueFunction(function=started),
         PopLaunchConfigurations()])
-    return description
-
-
-def passed_to(description: LaunchDescription, context: LaunchContext) -> List[str]:
-    """
-    Return the names of the arguments that the command line or an include gives to a description.
-
-    The context mixes them with those of all including files, and launch has no API to tell them
-    apart. It visits entities recursively, though, so the call stack has the including action.
-    """
-    visited = [entity for frame in inspect.stack(0) if isinstance(
-        entity := frame.frame.f_locals.get('entity'), LaunchDescriptionEntity)]
-    if description not in visited[:-1]:
-        return []
-    parent = visited[visited.index(description) + 1]
-    if not isinstance(parent, IncludeLaunchDescription):
-        return []
-    return [perform_substitutions(context, normalize_to_list_of_substitutions(name))
-            for name, _ in parent.launch_arguments]
 
 
 def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]:

@@ -3,11 +3,12 @@
 """
 Explains the arguments that a launch file is given but does not declare.
 
-ROS ignores those, so a misspelled `fleet_keys` would start a robot without authentication. This
-module does not import `launch`.
+ROS ignores those, and released launch files did too, so they only cause a warning. The exception
+is a misspelled argument for keys, which would start a node without authentication. This module
+does not import `launch`.
 """
 
-from typing import Collection, Iterable, List, Mapping, Optional
+from typing import Collection, List, Mapping, Optional
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.node_kinds import KINDS, parameter_names
@@ -16,6 +17,7 @@ from robot_swarm_orch.util.spelling import alike, did_you_mean
 _READ_BY_LAUNCH = frozenset((
     'emulate_tty', 'global_params', 'launch-prefix', 'launch-prefix-filter', 'ros_namespace',
     'ros_remaps', 'sigkill_timeout', 'sigterm_timeout'))
+_KEY_ARGUMENTS = ('fleet_keys', 'gateway_keys_file')
 
 
 class UndeclaredArguments:
@@ -25,19 +27,23 @@ class UndeclaredArguments:
         """Take its arguments, and the argument that sets a parameter of another name."""
         self._declared, self._argument_of = declared, argument_of
 
-    def reject(self, passed: Iterable[str]) -> None:
-        """Raise ConfigError if an argument that was passed to this very file has no effect."""
-        problems = [self._explain(name) or f'there is no argument {name!r}: --show-args lists them'
-                    for name in self._undeclared(passed)]
-        check(not problems, '; '.join(problems))
+    def warnings(self, given: Mapping[str, object]) -> List[str]:
+        """
+        Return warnings about the arguments that look meant for this file, but have no effect.
 
-    def warnings(self, inherited: Iterable[str]) -> List[str]:
-        """Return warnings about arguments of an including file that look meant for this one."""
-        return [f'Ignored by robot_swarm_orch: {problem}'
-                for problem in map(self._explain, self._undeclared(inherited)) if problem]
-
-    def _undeclared(self, names: Iterable[str]) -> List[str]:
-        return sorted(set(names).difference(self._declared, _READ_BY_LAUNCH))
+        given: all launch configurations, also those of including files. Raises ConfigError if one
+        looks like an argument for keys that is not set.
+        """
+        unset_keys = [name for name in _KEY_ARGUMENTS if name in self._declared
+                      and not given.get(name)]
+        warnings = []
+        for name in sorted(set(given).difference(self._declared, _READ_BY_LAUNCH)):
+            if given[name] and 'key' in name.lower():
+                question = did_you_mean(name.lower(), unset_keys)
+                check(not question, f'there is no argument {name!r}{question}')
+            if problem := self._explain(name):
+                warnings.append(f'WARNING: robot_swarm_orch ignores an argument: {problem}')
+        return warnings
 
     def _explain(self, name: str) -> Optional[str]:
         """Return what to do instead; None if the name resembles no argument and no parameter."""

@@ -1,6 +1,8 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""No launch argument is silently ignored. These tests need no `launch`."""
+"""Arguments that a launch file does not declare. These tests need no `launch`."""
+
+import re
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
@@ -15,14 +17,18 @@ OF_A_ROBOT = UndeclaredArguments(('site', 'params_file', 'fleet_keys', 'robot_id
     ('gateway.port', 'node parameter, not a launch argument'),
     ('site_file', 'set it with site:='),
     ('fleet_key', "did you mean 'fleet_keys'"),
-    ('sped_mps', 'if you mean the node parameter speed_mps'),
-    ('use_composition', '--show-args')])
-def test_an_undeclared_argument_is_rejected_with_advice(name, advice):
-    with pytest.raises(ConfigError, match=advice):
-        OF_A_ROBOT.reject(['site', name])
+    ('sped_mps', 'if you mean the node parameter speed_mps')])
+def test_an_ignored_argument_causes_a_warning_with_advice(name, advice):
+    warning, = OF_A_ROBOT.warnings({'site': 'a.yaml', 'fleet_keys': 'keys', name: '1'})
+    assert re.search(advice, warning)
 
 
-def test_arguments_of_launch_itself_pass_and_those_of_an_including_file_at_most_warn():
-    OF_A_ROBOT.reject(['robot_id', 'launch-prefix', 'sigterm_timeout'])
-    warning, = OF_A_ROBOT.warnings(['use_composition', 'ros_namespace', 'site', 'speed_mps'])
-    assert 'speed_mps is a node parameter' in warning
+@pytest.mark.parametrize('name', ['fleet_key', 'fleet-keys', 'FLEET_KEYS', 'fleetkeys'])
+def test_a_misspelled_argument_for_keys_starts_nothing(name):
+    with pytest.raises(ConfigError, match="did you mean 'fleet_keys'"):
+        OF_A_ROBOT.warnings({'fleet_keys': '', name: 'keys'})
+
+
+def test_arguments_of_launch_itself_and_of_an_including_file_pass():
+    assert not OF_A_ROBOT.warnings(dict.fromkeys(
+        ('robot_id', 'launch-prefix', 'sigterm_timeout', 'use_composition', 'ros_namespace'), '1'))
