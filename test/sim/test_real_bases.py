@@ -9,7 +9,7 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.sim.hardware.base_profiles import PROFILES
-from robot_swarm_orch.sim.scenarios.loading import load_scenario
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.verification.random_operator.setups import draw_setup
 from robot_swarm_orch.sim.verification.random_operator.surroundings import with_surroundings
 from robot_swarm_orch.sim.world import World, WorldOptions
@@ -90,6 +90,19 @@ def test_harsh_bases_pass_and_dock_without_needless_turns(seed):
     assert [order.state for order in done.result.orders] == ['DONE', 'DONE']
     assert not (done.result.violations or done.touches)
     assert (done.turns - IDEAL_TURNS).max() <= 1.5
+
+
+def test_a_harsh_base_that_drifts_off_its_lane_slows_down_and_steers_back():
+    square = {'pose_error_m': 0.4, 'nodes': {'a': [0, 0], 'b': [6, 0], 'c': [6, 6], 'd': [0, 6]},
+              'edges': [[start, end, 'oneway'] for start, end in ('ab', 'bc', 'cd', 'da')],
+              'places': {'A': ['station', 'a'], 'C': ['station', 'c']}}
+    result = run_scenario(load_scenario({
+        'site': square, 'seed': 18, 'coordinators': 1, 'step_s': 0.1, 'duration_s': 100,
+        'robots': {'r1': {'at': 'a'}}, 'world': {'base': 'harsh', 'inspect_s': 0.5},
+        'robot': {'speed_mps': 1.5, 'acceleration_mps2': 2.0, 'brake_mps2': 2.0, 'jerk_mps3': 10.0,
+                  'yaw_rate_radps': 2.5, 'yaw_acceleration_radps2': 6.0},
+        'orders': [{'kind': 'inspect', 'places': ['C', 'A', 'C', 'A']}]}))
+    assert result.passed, result.summary()
 
 
 # The seeds that failed: the robot crept below its dead band, or stopped for good because a jump

@@ -52,6 +52,8 @@ _STEER_MAX_RAD = 1.8 * BEND_RAD
 _STEER_KEPT_SHARE = 0.4
 # A base whose computer dies at full speed may leave the line by this much before it stands [m].
 _DRIFT_M = 0.04
+# Further off the line, a robot that still heads away from it slows down [m].
+_OFF_LINE_M = 0.1
 # Below this speed and this near to the stopping point, the turn at a bend begins [m/s, m].
 SLOW_MPS = 0.12
 _TURN_WITHIN_M = 0.02
@@ -363,7 +365,10 @@ class Follower:
         back = -_STEER_RAD_PER_M / (1.0 + max(0.0, speed)) * spot.left_m
         most_rad = min(_STEER_MAX_RAD, steer_room_rad(base, state))
         aim = spot.yaw_rad + max(-most_rad, min(most_rad, back))
-        off_line = abs(wrap_rad(spot.yaw_rad - pose.yaw_rad))
+        outward = wrap_rad(pose.yaw_rad - spot.yaw_rad) * copysign(1.0, spot.left_m)
+        # At speed it may hardly steer, so a robot that drifts off the line has to slow down.
+        is_drifting = outward > 0.0 and abs(spot.left_m) > _OFF_LINE_M
+        off_line = abs(wrap_rad((aim if is_drifting else spot.yaw_rad) - pose.yaw_rad))
         limit = min(limit, self._speed_for_heading(off_line))
         target = max(self._next_speed(speed, limit, room, base.slack_m),
                      min(limit, self.reckoner.dead_band.driving.slowest))
