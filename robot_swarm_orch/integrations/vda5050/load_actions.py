@@ -57,6 +57,8 @@ class _Job:
     is_orderless: bool = False      # a charge that begins by an instant action, or on contact
     plugged_s: float = inf          # when the action of a charge ended
     has_charged: bool = False
+    level: float = 0.0              # the highest state of charge so far
+    risen_s: float = inf            # when that was first reported
 
     def has_changed_load(self, state: State) -> bool:
         """Return whether the measured load has changed as this pick or drop would change it."""
@@ -76,6 +78,7 @@ class LoadActions:
         self._state: Optional[State] = None
         self._sheet = Factsheet()
         self._now_s = 0.0
+        self._is_battery_estimated = False
         self._carrying: Optional[bool] = None  # by what it has done, if it does not measure
 
     @property
@@ -229,9 +232,10 @@ class LoadActions:
 
     # What states report
 
-    def follow(self, now_s: float, sheet: Factsheet) -> None:
-        """Follow the clock and the factsheet."""
+    def follow(self, now_s: float, sheet: Factsheet, is_battery_estimated: bool = False) -> None:
+        """Follow the clock, the factsheet, and whether the vehicle reports only two levels."""
         self._now_s, self._sheet = now_s, sheet
+        self._is_battery_estimated = is_battery_estimated
 
     def hear(self, state: State, is_accepted: bool = True) -> None:
         """Take in a state; is_accepted: of the newest order, so an equal id is no older action."""
@@ -279,13 +283,23 @@ class LoadActions:
         job.has_charged = job.has_charged or state.charging
         job.plugged_s = min(job.plugged_s, self._now_s)
         has_stopped = (job.has_charged or self.is_cancelled) and not state.charging
-        takes_none = not job.has_charged and self._now_s - job.plugged_s >= _START_S
-        is_full = state.battery >= _FULL or state.battery == _GOOD and takes_none
-        if is_full or has_stopped or self._now_s - job.cancelled_s >= UNPLUG_S:
+        if state.battery > job.level:
+            job.level, job.risen_s = state.battery, self._now_s
+        if self._is_full(job, state) or has_stopped or self._now_s - job.cancelled_s >= UNPLUG_S:
             self.must_stop_charging = state.charging
             self._end(job, LoadStatus.CANCELLED if self.is_cancelled else LoadStatus.DONE)
         elif not job.has_charged and self._now_s - job.plugged_s >= _PLUG_S:
             self._end(job, LoadStatus.FAILED, 'it does not report that it charges')
+
+    def _is_full(self, job: _Job, state: State) -> bool:
+        """Return whether charging adds nothing that the vehicle could report."""
+        if state.battery >= _FULL:
+            return True
+        if job.has_charged:
+            return (state.battery >= _GOOD
+                    and self._now_s - job.risen_s >= self._options.full_after_s)
+        return (self._is_battery_estimated and state.battery == _GOOD
+                and self._now_s - job.plugged_s >= _START_S)
 
     def _end(self, job: _Job, status: LoadStatus, reason: str = '') -> None:
         job.status, job.reason = status, reason

@@ -76,6 +76,10 @@ class VehicleOptions:
         'no_load=stationEmpty, with * as a wildcard; the outcomes are ' + ', '.join(OUTCOMES))
     order_fields: tuple = param(
         (), 'optional fields with a fixed value in every order, such as edges.maxHeight=2.1')
+    full_after_s: float = param(
+        1800.0, 'a charging vehicle counts as full if it reports 80 % or more, and no rise for '
+        'this long; for one that reports only 20 or 80 %, set the time of a charge [s]',
+        1.0, 3_600_000.0)
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""

@@ -62,7 +62,7 @@ class Session:
         """Take in a message; one that can't count is counted and named, and changes nothing."""
         tracker = self.tracker
         before, state = tracker.state, tracker.hear(topic, payload, now_s)
-        self.loads.follow(now_s, tracker.sheet)
+        self.loads.follow(now_s, tracker.sheet, tracker.is_battery_estimated)
         if state is None:
             return
         self._first_s = min(self._first_s, now_s)

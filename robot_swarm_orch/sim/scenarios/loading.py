@@ -96,7 +96,8 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
         camera_model = rest['camera_model'] = str(
             (folder / camera_model.replace('\\', '/')).absolute())
     pallets, recover_every_s = parse_pallets(top, site, robot_names)
-    vehicles = replace(options.vehicles, options=VehicleOptions(maps=maps_of(versions)))
+    vehicles = replace(options.vehicles, options=VehicleOptions(
+        maps=maps_of(versions), full_after_s=3600.0 * options.world.charge_hours))
     script = with_verification(top, site, Script(
         replace(options, pallets=pallets, vehicles=vehicles), robots, orders, events,
         parse_expectations(top, names, events, duration_s), parse_people(top, site), camera_model,
