@@ -7,6 +7,7 @@ from importlib.util import find_spec
 import io
 import json
 import os
+from pathlib import Path
 import subprocess
 import sys
 
@@ -18,8 +19,11 @@ from robot_swarm_orch.sim.actors.recovery_limits import Bounds
 from robot_swarm_orch.sim.checkers.feature_counts import FEATURES
 from robot_swarm_orch.sim.injection.console import COMMANDS, name_of
 from robot_swarm_orch.sim.injection.injector import Fault
+from robot_swarm_orch.sim.sites.restores import RESTORE
 from robot_swarm_orch.sim.verification.profiles import (
     ASKED_FOR, draw_schedule, FaultOptions, KINDS, PROFILES, Schedule)
+from robot_swarm_orch.sim.verification.random_operator.setups import draw_setup
+from robot_swarm_orch.sim.verification.random_operator.surroundings import with_surroundings
 from robot_swarm_orch.sim.verification.trial import Outcome, run_trial, start_trial, Trial
 from robot_swarm_orch.sim.verification.verify import (
     failure_text, read_faults, replay_command, run_verify, shared_out, summary_text, VerifyOptions)
@@ -101,7 +105,10 @@ def test_schedules_come_from_the_seed_alone():
     assert schedules == [draw_schedule(seed) for seed in range(1, 201)]
     assert len({str(schedule) for schedule in schedules}) == 200
     assert {schedule.profile for schedule in schedules} == PROFILES.keys() - ASKED_FOR
-    assert {fault.kind for schedule in schedules for fault in schedule.faults} == set(KINDS)
+    drawn = {fault.kind for schedule in schedules for fault in schedule.faults}
+    of_the_operator = draw_setup(1, False, lambda setup: with_surroundings(
+        setup, [RESTORE], Path()))['events']
+    assert drawn | {event['inject'] for event in of_the_operator} == set(KINDS)
 
 
 def test_faults_keep_to_their_options():
