@@ -8,16 +8,18 @@ is a misspelled argument for keys, which would start a node without authenticati
 does not import `launch`.
 """
 
+from difflib import get_close_matches
 from typing import Collection, List, Mapping, Optional
 
-from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.node_kinds import KINDS, parameter_names
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.spelling import alike, did_you_mean
 
 _READ_BY_LAUNCH = frozenset((
     'emulate_tty', 'global_params', 'launch-prefix', 'launch-prefix-filter', 'ros_namespace',
     'ros_remaps', 'sigkill_timeout', 'sigterm_timeout'))
 _KEY_ARGUMENTS = ('fleet_keys', 'gateway_keys_file')
+_MISSPELLED_FROM = 0.85  # similarity; `teleop_keys` of an including file is another argument
 
 
 class UndeclaredArguments:
@@ -38,9 +40,9 @@ class UndeclaredArguments:
                       and not given.get(name)]
         warnings = []
         for name in sorted(set(given).difference(self._declared, _READ_BY_LAUNCH)):
-            if given[name] and 'key' in name.lower():
-                question = did_you_mean(name.lower(), unset_keys)
-                check(not question, f'there is no argument {name!r}{question}')
+            meant = get_close_matches(name.lower(), unset_keys, 1, _MISSPELLED_FROM)
+            if meant and given[name]:
+                raise ConfigError(f'there is no argument {name!r}: did you mean {meant[0]!r}?')
             if problem := self._explain(name):
                 warnings.append(f'WARNING: robot_swarm_orch ignores an argument: {problem}')
         return warnings

@@ -146,6 +146,14 @@ def test_promotions_that_pile_up_behind_a_closure_do_not_bury_a_rush_order():
     assert [n for n, order_id in enumerate(order_ids) if 'blocked' in order_id] == [0, 11, 22]
 
 
+def test_the_oldest_order_keeps_its_promotion_until_its_robot_is_free():
+    backlog = Backlog(lambda order: Lane(0), [
+        waiting('stuck', 0), *(waiting(f'wave{n}', 1 + n) for n in range(5)),
+        *(waiting(f'rush{n}', DAY_S, 255) for n in range(40))])
+    assert 'wave0' in served(backlog, DAY_S, 25)
+    assert served(backlog, DAY_S, 1, stuck=()) == ['stuck']
+
+
 def test_it_tells_how_many_orders_go_before_one_and_how_many_only_since_they_are_due():
     backlog = Backlog(lambda order: Lane(0))
     for order_id, placed_ms, deadline_s in (

@@ -23,7 +23,7 @@ def test_an_ignored_argument_causes_a_warning_with_advice(name, advice):
     assert re.search(advice, warning)
 
 
-@pytest.mark.parametrize('name', ['fleet_key', 'fleet-keys', 'FLEET_KEYS', 'fleetkeys'])
+@pytest.mark.parametrize('name', ['fleet_key', 'fleet-keys', 'FLEET_KEYS', 'fleet_kyes'])
 def test_a_misspelled_argument_for_keys_starts_nothing(name):
     with pytest.raises(ConfigError, match="did you mean 'fleet_keys'"):
         OF_A_ROBOT.warnings({'fleet_keys': '', name: 'keys'})
@@ -32,3 +32,8 @@ def test_a_misspelled_argument_for_keys_starts_nothing(name):
 def test_arguments_of_launch_itself_and_of_an_including_file_pass():
     assert not OF_A_ROBOT.warnings(dict.fromkeys(
         ('robot_id', 'launch-prefix', 'sigterm_timeout', 'use_composition', 'ros_namespace'), '1'))
+
+
+@pytest.mark.parametrize('name', ['teleop_keys', 'use_keys', 'license_key', 'fleet_name'])
+def test_other_keys_of_an_including_file_stop_nothing(name):
+    assert len(OF_A_ROBOT.warnings({'fleet_keys': '', name: '1'})) <= 1

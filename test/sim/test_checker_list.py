@@ -14,11 +14,14 @@ from robot_swarm_orch.edge.control.orientation import PrescribedDirection
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.task_runner import TaskRunner
 from robot_swarm_orch.sim.checkers.checker import Checker
+from robot_swarm_orch.sim.checkers.execution_checks import ExecutionChecker
 from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.sim.scenarios.parse_actors import CHECKS
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.world import Happening
+from robot_swarm_orch.types import Order, OrderKind
 import test_alarm_checker as alarm_bugs
 import test_planted_bugs as planted
 from values_of_checks import values_that_miss
@@ -198,3 +201,11 @@ def test_every_rule_that_a_part_of_the_simulator_holds_is_reported():
     held = [rule for part in (fleet, *vars(fleet).values())
             for rule in getattr(part, '__dict__', {}).values() if isinstance(rule, Checker)]
     assert held and {id(rule) for rule in held} <= reported
+
+
+@pytest.mark.parametrize('second_pick, is_repeated', [('refuge', False), ('near', True)])
+def test_a_load_that_was_set_down_may_be_picked_again_only_there(second_pick, is_repeated):
+    checker = ExecutionChecker([Order('o', 'o', OrderKind.MOVE, 'near', 'far')])
+    for kind, place in (('pick', 'near'), ('drop', 'refuge'), ('pick', second_pick)):
+        checker.feed(Happening(0.0, kind, 'r1', order='o', place=place))
+    assert bool(checker.violations) == is_repeated

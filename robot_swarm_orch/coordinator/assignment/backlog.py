@@ -224,9 +224,11 @@ class Backlog:
         ranking, is_promoted = self._rank(now_ms, now_s), self._terms[4, :len(self._ids)] > 0.0
         overtakes = int(((ranking.head_starts_s[rows] > 0.0) & ~is_promoted[rows]).sum())
         if served := [self._ids[row] for row in rows if self._ids[row] in self._starved]:
-            # Promotions pile up while their orders are blocked. The others wait for the next turn.
+            # Promotions pile up while their orders are blocked. Younger ones await the next turn.
+            served_s = max(ranking.ages_s[self._rows[name]] for name in served)
             self._starved = {name: None for name in self._starved if name not in served}
-            self._set_promoted(self._starved, False)
+            self._set_promoted([name for name in self._starved
+                                if ranking.ages_s[self._rows[name]] <= served_s], False)
         if not overtakes:
             return
         is_promoted[[self._rows[order_id] for order_id in self._starved]] = True

@@ -43,7 +43,7 @@ class ExecutionChecker(Checker):
         """
         self._groups, self._excused = groups, excused
         self._steps: Dict[str, List[_Step]] = {}
-        self._set_down: Counter[str] = Counter()        # order -> loads that wait on their way
+        self._set_down: Counter[Tuple[str, str]] = Counter()  # loads on their way, by order, place
         self._carried: Dict[str, Tuple[str, str]] = {}  # robot -> order and pick place
         self._loads: Dict[Tuple[str, str], str] = {}    # the same -> robot, place or GONE
         self.touched: Set[str] = set()
@@ -66,8 +66,8 @@ class ExecutionChecker(Checker):
         """Check one `Happening` of the world."""
         order, kind = _submitted(happening.order), happening.kind
         if kind == 'pick':
-            if self._set_down[order]:
-                self._set_down[order] -= 1
+            if self._set_down[order, happening.place]:
+                self._set_down[order, happening.place] -= 1
             else:
                 self._count(order, happening)
             self.touched.add(order)
@@ -76,7 +76,7 @@ class ExecutionChecker(Checker):
         elif kind in ('drop', 'unloaded'):
             is_delivered = kind == 'drop' and self._count(order, happening)
             if happening.place and not is_delivered:
-                self._set_down[order] += 1
+                self._set_down[order, happening.place] += 1
             if happening.robot in self._carried:
                 self._loads[self._carried.pop(happening.robot)] = happening.place or GONE
 

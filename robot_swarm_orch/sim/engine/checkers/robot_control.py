@@ -42,7 +42,8 @@ class Leases(FleetChecker):
         self._boots[name], self._clusters[name] = boot, cluster
         motion, report = outputs.motion, outputs.report
         moves = bool(motion.speed_mps or motion.yaw_rate_radps)
-        self.leases.feed(now_s, name, inputs.leases, moves and name not in self._exempt)
+        leases = [lease for lease in inputs.leases if lease.group_id in (0, cluster)]
+        self.leases.feed(now_s, name, leases, moves and name not in self._exempt)
         if report is not None:
             self.reports.sent(now_s, name, report.boot_id, report.seq)
 

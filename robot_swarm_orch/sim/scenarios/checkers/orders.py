@@ -46,6 +46,7 @@ class ScriptedOrders(FleetChecker):
         self._loads = self.use(LoadJudge(fleet.site.storage, fleet.world.pallets is not None))
         self._loaded_by_hand = self.use(TransportChecker({}, excused))
         self._dropped_s: Dict[str, float] = {}  # by place
+        self._touched: Set[str] = set()  # the orders whose load a robot has handled
         self._in_doubt: Set[str] = set()  # after a restore, a person says how these ended
 
     def committed(self, commit: Commit) -> None:
@@ -78,6 +79,7 @@ class ScriptedOrders(FleetChecker):
             self._loaded_by_hand.feed(happening)
             self._deliveries.feed(happening)
             self._loads.feed(happening)
+            self._touched.add(original_of(happening.order))
             if happening.kind in ('drop', 'unloaded'):
                 self._dropped_s[happening.place] = happening.time_s
 
@@ -86,7 +88,7 @@ class ScriptedOrders(FleetChecker):
         history = self._fleet.history
         names = [timed.order.order_id for timed in self._fleet.script.orders]
         self._deliveries.close([
-            name for name in names if name not in self._in_doubt
+            name for name in names if name not in self._in_doubt & self._touched
             and history.get(name) and history[name][-1][1] == OrderState.DONE])
 
 
