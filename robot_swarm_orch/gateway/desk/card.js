@@ -1,7 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { chargeOf, command, commands, facts, head, incidentView, linkTo, reported, speedOf, whyView } from './card_parts.js';
+import {
+  chargeOf, command, commands, facts, head, incidentView, linkTo, reported, speedOf, whyView,
+} from './card_parts.js';
 import { el, lasting } from './dom.js';
 import { ENDED } from './orders.js';
 import { openOrderForm } from './pages/order_form.js';
