@@ -68,7 +68,7 @@ def test_what_people_cause_breaks_no_rule(alarm, orders, events):
 def test_a_slow_robot_may_drive_on_to_a_goal_that_it_has_reserved_and_that_is_a_refuge():
     site = {'nodes': {'a': [0, 0], 'b': [6, 0]}, 'edges': [['a', 'b']],
             'places': {'p0': ['parking', 'a'], 'p6': ['parking', 'b']}}
-    assert findings('', site=site, robot={'speed_mps': 0.5}, duration_s=11,
+    assert findings('smoke', site=site, robot={'speed_mps': 0.5}, duration_s=11,
                     events=[{'at_s': 2, 'pause': 'r1'}, {'at_s': 3, 'alarm': 'drill'}]) == ()
 
 

@@ -65,6 +65,8 @@ def page(browser):
     context.set_default_timeout(PATIENCE_MS)
     made = context.new_page()
     made.complaints = []
+    # Playwright intercepts file dialogs only some time after the first listener was added.
+    made.on('filechooser', lambda chooser: None)
     made.on('pageerror', lambda error: made.complaints.append(str(error)))
     made.on('console', lambda message: message.type == 'error'
             and made.complaints.append(message.text))
