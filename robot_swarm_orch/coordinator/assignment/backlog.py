@@ -100,6 +100,7 @@ class Lane(NamedTuple):
     pick: set if they begin at a place of a group that is still to be chosen; `goal` is -1 then.
     unable: robots that were found unable to use their places, although others can.
     out_of_reach: the kinds of robots that cannot reach the height of a pick or drop.
+    return_s: the part of `tail_s` that leads from the end to a charger, rounded down.
     """
 
     goal: int
@@ -114,6 +115,7 @@ class Lane(NamedTuple):
     pick: Optional[GroupPick] = None
     unable: FrozenSet[str] = frozenset()
     out_of_reach: FrozenSet[str] = frozenset()
+    return_s: float = 0.0
 
     @property
     def is_selective(self):

@@ -48,7 +48,8 @@ class Eligibility:
             name, node, report.pose.yaw_rad, self._no_device_until_s.get(name, -inf) <= now_s,
             *self._limits(name), forecast.range_s(name, report.battery),
             self._bids.offers(now_s, name, self._boot_of(name), node), self._view.kind(name),
-            self._view.consumption(name).pace, forecast.is_full(name))
+            self._view.consumption(name).pace, forecast.is_full(name),
+            is_cut_off=forecast.is_cut_off(name))
 
     def for_orders(self, robot: Candidate) -> Candidate:
         """Return an idle robot; one that charges gets no order but one to charge."""

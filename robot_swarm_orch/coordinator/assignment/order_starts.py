@@ -86,7 +86,8 @@ class OrderStarts:
                     self.energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
                     if len(once) > 1 else inf,
                     () if order.only_robot else self.dead_ends.of(order), pick,
-                    self.unable.get(order.order_id, frozenset()), self._out_of_reach(order))
+                    self.unable.get(order.order_id, frozenset()), self._out_of_reach(order),
+                    self.energy.return_s(nodes) if len(once) == 1 else 0.0)
 
     def demands_of(self, order: OrderRecord) -> Lane:
         """Return the part of an order's Lane that says which robots may ever do it."""

@@ -8,7 +8,7 @@ charge (`consumption.py`). Orders are grouped by cost, so it is rounded up in st
 percent of a battery.
 """
 
-from math import ceil, inf, isnan, nan
+from math import ceil, floor, inf, isnan, nan
 from typing import Dict, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig
@@ -85,6 +85,12 @@ class Energy:
             self.rough += 1
         return tail_s
 
+    def return_s(self, nodes: Sequence[int]) -> float:
+        """Return the cost from the last of some nodes to the nearest charger, rounded down [s]."""
+        if not self._chargers or not nodes:
+            return 0.0
+        return self._step_s * floor(self._to_charger_s(nodes[-1]) / self._step_s)
+
     def way_s(self, nodes: Sequence[int]) -> float:
         """Return the same as `tail_s`, not rounded [s]."""
         if not self._chargers or not nodes:
@@ -101,7 +107,10 @@ class Energy:
 
     def _end_s(self, nodes: Sequence[int]) -> float:
         """Return the cost of the stops, and of the trip from the last one to a charger."""
-        return STOP_S * len(nodes) + _finite(self._routes.to(*self._chargers).item(nodes[-1]))
+        return STOP_S * len(nodes) + self._to_charger_s(nodes[-1])
+
+    def _to_charger_s(self, node: int) -> float:
+        return _finite(self._routes.to(*self._chargers).item(node))
 
     def _nodes(self, chargers: Sequence[str]) -> Tuple[int, ...]:
         return tuple(self._site.places[name].node for name in chargers)

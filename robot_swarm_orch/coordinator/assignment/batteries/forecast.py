@@ -81,12 +81,16 @@ class Forecast:
         if not self.chargers:
             return nan
         use, spare = self.view.consumption(robot), battery - self._config.battery_reserve
-        if not self.view.is_uniform and not self.is_carefree(robot) and (
-                not self.chargers_of(robot)):  # there is no queue to keep charge for
+        if self.is_cut_off(robot):  # there is no queue to keep charge for
             return (spare + 0.5 * self._config.battery_reserve) / use.route
         if not self.health.is_full(robot, battery):
             return (spare - self.queueing(robot)) / use.route
         return spare / use.route * (1.0 if use.is_measured else UNMEASURED)
+
+    def is_cut_off(self, robot: str) -> bool:
+        """Return whether a robot whose charge matters can reach none of the chargers."""
+        return bool(self.chargers and not self.view.is_uniform and not self.is_carefree(robot)
+                    and not self.chargers_of(robot))
 
     def is_carefree(self, robot: str) -> bool:
         """Return whether a robot has charge for any leg, so that no route needs to be searched."""
