@@ -468,8 +468,13 @@ def check_seed(seed):
     for _ in range(200 * (seed % 2)):  # what an earlier release may have left
         random_step(log, rng)
     log.apply(ev.LedgerOpened())
+    # Of two robots that carried one id, the second has its load renamed, and delivers that.
+    renamed = {(order_id, order.leg): order.load for order_id, order in log.state.live.items()
+               if order.wrong_load}
     for _ in range(600):
-        before = {order_id: (order.state, order.leg, order.named_load, order.place('drop'))
+        before = {order_id: (order.state, order.leg,
+                             renamed.get((order_id, order.leg), order.named_load),
+                             order.place('drop'))
                   for order_id, order in log.state.live.items()}
         random_step(log, rng)
         check_law(log.state, before)

@@ -10,8 +10,8 @@ from robot_swarm_orch.evaluation.benchmarks.catalog import SiteBenchOptions
 from robot_swarm_orch.evaluation.benchmarks.driving import site_change
 from robot_swarm_orch.evaluation.benchmarks.driving.site_change import build_report
 from robot_swarm_orch.evaluation.benchmarks.harness import side_by_side
-from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import COARSEST_STEP_S, FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -24,7 +24,7 @@ def test_jobs_in_other_processes_return_their_results_in_order():
 def test_it_counts_orders_on_the_changed_site_beside_a_fleet_that_began_with_it(
         tmp_path, monkeypatch):
     """One coordinator is enough here: test_site_changes.py changes a site under three."""
-    monkeypatch.setattr(site_change, 'SimFleet', partial(SimFleet, options=FleetOptions(
+    monkeypatch.setattr(site_change, 'measured_run', partial(measured_run, options=FleetOptions(
         coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSEST_STEP_S)))
     monkeypatch.setattr(site_change, 'side_by_side', lambda run, jobs: [run(*job) for job in jobs])
     hall = tmp_path / 'hall.yaml'

@@ -6,7 +6,8 @@
 Three fast robots drive in virtual time. The block starts 60 % full, and of three orders two store
 a load and one fetches any load. Each minute one place is closed for 25 s, as if somebody stood
 there, and one fetch in ten is canceled. A drop counts as refused once its order is held for a
-reason that runs into `drop_wait_s`. Loads that are on their way into the block count as stock.
+reason that runs into `drop_wait_s`. A short wait for a robot to leave a lane is no refusal. Loads
+that are on their way into the block count as stock.
 """
 
 from itertools import pairwise
@@ -26,6 +27,7 @@ DEPTH = 5
 _ROBOTS, _FULL, _STORES, _CANCELED = 3, 0.6, 2 / 3, 0.1
 _ORDER_PERIOD_S, _CLOSURE_PERIOD_S, _CLOSED_S, _CANCEL_AFTER_S = 15.0, 60.0, 25.0, 15.0
 _ORDERS_PER_PLACE = 8  # the block is full long before these have run
+_LEAVING_S = 30.0  # a fetched load keeps its place until its robot has left the lane
 _FAST = {'speed_mps': 2.5, 'acceleration_mps2': 3, 'brake_mps2': 3, 'jerk_mps3': 20,
          'yaw_rate_radps': 4, 'yaw_acceleration_radps2': 12}
 
@@ -75,9 +77,13 @@ def _day(lanes: int, access: str, rng: Random) -> Document:
 
 
 def _refusal(state: FleetState) -> Optional[str]:
-    return next((order.reason for order in state.live.values()
-                 if order.held_ms and order.drop == 'block'
-                 and not OrderReason.read(order.reason).part(*WILL_PASS)), None)
+    for order in state.live.values():
+        if order.held_ms and order.drop == 'block':
+            reason, held_s = OrderReason.read(order.reason), (state.time_ms - order.held_ms) / 1000
+            is_leaving = reason.part(OrderReason.PLACE_KEPT) and held_s < _LEAVING_S
+            if not (is_leaving or reason.part(*WILL_PASS)):
+                return order.reason
+    return None
 
 
 def _first_refusal(lanes: int, access: str, seed: int) -> Document:

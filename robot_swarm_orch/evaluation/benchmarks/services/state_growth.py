@@ -8,7 +8,8 @@ a wave is cancelled, but a few orders wait throughout, so the queue is never emp
 between waves, just after a snapshot has shortened the Raft log.
 
 A coordinator remembers a million ended orders by default. Here `orders_remembered` is lowered so
-that it is reached during the warm-up; from then on those tables must level off like any other.
+that it is reached during the warm-up; from then on those tables must level off like any other. The
+same goes for the number of failed orders that it remembers.
 """
 
 from collections import Counter
@@ -17,8 +18,10 @@ from itertools import count
 from random import Random
 import time
 from typing import Any, Dict, List
+from unittest.mock import patch
 
 from robot_swarm_orch.about import PACKAGE
+from robot_swarm_orch.coordinator.state import failures
 from robot_swarm_orch.domain import operator_commands as commands
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import Confirm
@@ -35,6 +38,7 @@ _PACKAGES = tuple(f'{PACKAGE}.{name}' for name in ('coordinator', 'domain', 'raf
 _ROBOTS = 24
 _WAVE_ORDERS, _WAVE_STEPS = 100, 8
 _WARM_UP_SHARE = 0.4
+_ORDERS_PER_FAILURE = 500  # that is remembered; several times as many fail during the warm-up
 _PLACES = {'parking': 30, 'storage': 30, 'station': 12, 'charger': 4}
 
 
@@ -148,6 +152,11 @@ class _Clients:
 
 def measure(orders: int, seed: int = 1, periods: int = 25) -> Document:
     """Run until so many orders have ended; `broken` names the containers that keep growing."""
+    with patch.object(failures, 'KEPT', min(failures.KEPT, max(2, orders // _ORDERS_PER_FAILURE))):
+        return _measure(orders, seed, periods)
+
+
+def _measure(orders: int, seed: int, periods: int) -> Document:
     site, rng, began_s = _site(), Random(seed), time.process_time()
     remembered = max(100, orders // 20)
     fleet = InstantFleet(site, [site.places[f'parking_{index}'].node for index in range(_ROBOTS)],
