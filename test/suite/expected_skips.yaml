@@ -19,6 +19,9 @@
 - tests: test/evaluation/benchmarks/test_traffic_peers.py::*
   message: pypibt is not installed
   why: A planner that only a benchmark compares with; it is installed from its repository.
+- tests: test/evaluation/benchmarks/test_bench_plans.py::*
+  message: PyVRP is not installed
+  why: A solver that only benchmarks compare with.
 - tests: test/integrations/vda5050/test_schemas.py::*
   message: name their folder in VDA5050_SCHEMAS
   why: No pinned package ships the schemas of VDA 5050 2.0 and 3.0. Those of 2.1 are checked.

@@ -8,7 +8,8 @@ without `option` are not on the command line.
 """
 
 from dataclasses import dataclass, field, MISSING
-from typing import Annotated, Any, Callable, Dict, Sequence, Tuple, TYPE_CHECKING, TypeVar
+from typing import (
+    Annotated, Any, Callable, Dict, Optional, Sequence, Tuple, TYPE_CHECKING, TypeVar)
 
 from robot_swarm_orch.domain.ordinary_day import ORDINARY_DAY_HELP
 
@@ -530,7 +531,13 @@ class OrderTableOptions:
 
 @benchmark('dispatch', 'driving.dispatch')
 class DispatchOptions:
-    """Order time, empty travel and throughput, compared with a baseline, in virtual time."""
+    """
+    Order time, empty travel and throughput, compared with a baseline, in virtual time.
+
+    With --plans, the same robots also follow a plan by simple insertion and an offline plan by
+    PyVRP, in waves and streams of orders. --sites, --loads and --inbound then have no effect. See
+    docs/how_to/throughput.md.
+    """
 
     against: str = option('--against', '', 'checkout of the baseline (default: this version '
                           'without look-ahead)', 'CHECKOUT')
@@ -542,6 +549,13 @@ class DispatchOptions:
     inbound: Share = option('--inbound', 0.5, 'fraction of orders from a station to storage',
                             choices=(0.0, 0.5))
     workers: Count = option('--workers', 2, 'number of worker processes')
+    plans: Optional[Sequence[str]] = option(
+        '--plans', None, f'compare with plans on these sites: one_way, two_way, or a {_MAP} '
+        '(without a value: the first two)', 'SITE', nargs='*')
+    robots: Annotated[Sequence[int], 'count'] = option(
+        '--robots', (6, 24, 100), 'with --plans: fleet sizes', nargs='+')
+    kinds: Sequence[str] = option('--kinds', ('wave', 'stream'), 'with --plans: how orders arrive',
+                                  nargs='+', choices=('wave', 'stream'))
 
 
 @benchmark('throughput', 'driving.throughput')

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs part of a benchmark elsewhere: in a peer's Python, or with another checkout's package."""
 
+import inspect
 import json
 import os
 from pathlib import Path
@@ -21,6 +22,11 @@ _CALL = """
 import importlib, json, sys
 module, name = sys.argv[1:]
 print(json.dumps(getattr(importlib.import_module(module), name)(*json.load(sys.stdin))))
+"""
+_CALL_FILE = """
+import json, runpy, sys
+path, name = sys.argv[1:]
+print(json.dumps(runpy.run_path(path)[name](*json.load(sys.stdin))))
 """
 
 
@@ -46,10 +52,20 @@ def in_checkout(checkout: str, function: Callable[..., Json], *arguments: Json,
     if not module:
         raise ConfigError(f'{checkout} lacks this benchmark: compare with release 0.3.0 or later, '
                           'or run the comparison from a checkout of 0.3.0')
+    return _call(root, (_CALL, module, function.__name__), arguments, variables)
+
+
+def with_package_of(checkout: str, function: Callable[..., Json], *arguments: Json) -> Json:
+    """Call this version of a function, whose file then imports the package of a checkout."""
+    program = _CALL_FILE, os.path.abspath(inspect.getfile(function)), function.__name__
+    return _call(checkout_root(checkout), program, arguments, {})
+
+
+def _call(root: Path, program: Sequence[str], arguments: Sequence[Json],
+          variables: Dict[str, str]) -> Json:
     done = subprocess.run(
-        [sys.executable, '-c', _CALL, module, function.__name__],
-        input=json.dumps(arguments).encode(), cwd=root, stdout=subprocess.PIPE,
-        env={**os.environ, **variables})
+        [sys.executable, '-c', *program], input=json.dumps(arguments).encode(), cwd=root,
+        stdout=subprocess.PIPE, env={**os.environ, **variables})
     if done.returncode:
         raise BenchFailed(f'the run with the package in {root} failed, see above')
     return json.loads(done.stdout.splitlines()[-1])

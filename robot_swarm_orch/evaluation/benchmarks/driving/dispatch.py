@@ -20,6 +20,7 @@ from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 import numpy as np
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.evaluation.benchmarks.catalog import DispatchOptions
+from robot_swarm_orch.evaluation.benchmarks.driving.plans.comparison import compare_plans
 from robot_swarm_orch.evaluation.benchmarks.figures import quantile
 from robot_swarm_orch.evaluation.benchmarks.harness import require_no_violation, tell
 from robot_swarm_orch.evaluation.benchmarks.other_python import in_checkout
@@ -143,6 +144,8 @@ def measure(site: str, seed: int, inbound: float, per_hour: float, settings: Doc
 
 def build_report(options: DispatchOptions) -> Document:
     """Return the means over seeds of the baseline and of this version, by site and load."""
+    if options.plans is not None:
+        return compare_plans(options)
     step = {} if options.against else {'step_s': 0.05}  # earlier releases know only the fine one
     plain = {} if options.against else {'look_ahead_s': 0.0, 'top_up_below': 0.0}
 

@@ -117,7 +117,7 @@ def build_report(options: ThroughputOptions) -> Document:
     return report
 
 
-def _drawing(path: str) -> Document:
+def read_map(path: str) -> Document:
     """Return the map in a file, or else the built-in site of that name."""
     if path in HALLS:
         return content_of(load_site(path)) if Path(path).is_file() else hall_site(path)
@@ -132,7 +132,7 @@ def _subjects(options: ThroughputOptions) -> Iterator[_Subject]:
         subject.sizes = sorted(set(options.robots) or {min(size, largest) for size in _SIZES})
         return subject
     for path in options.sites:
-        drawing = _drawing(path)
+        drawing = read_map(path)
         site = checked_site(drawing, path)
         yield sized(_Subject(Path(path).stem, drawing, site), len(site.parking + site.chargers))
     for seed in options.generated or range(0 if options.sites else len(FAMILIES)):
