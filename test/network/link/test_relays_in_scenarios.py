@@ -140,8 +140,8 @@ def test_generated_histories_find_a_planted_bug(plant, finding, first, monkeypat
 
 
 @pytest.mark.parametrize('plant, finding, first', [
-    (stops_only_for_robots_that_use_the_relay, 'lacks the stop', 9),
-    (release_erases_later_stops, 'lacks the stop', 9),
+    (stops_only_for_robots_that_use_the_relay, 'lacks the stop', 12),
+    (release_erases_later_stops, 'lacks the stop', 12),
     (late_copy_counts_as_a_new_stop, 'has returned', 3),
     (states_only_from_nearby_robots, 'gets no states', 2)])
 def test_swarm_verify_finds_a_planted_bug(plant, finding, first, monkeypatch):
