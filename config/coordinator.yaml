@@ -58,7 +58,7 @@
     traffic_period_s: 0.1  # period of traffic control (node reservation) decisions [s]; 0.01 to 1.0
     schedule_robots_max: 150  # largest fleet whose routes the leader schedules on a site with two-way lanes; 0: robots always plan their own routes; 0 to 1000
     allocation_period_s: 0.1  # minimum interval between task allocation rounds [s]; 0.01 to 60.0
-    allocator: 'hungarian'  # task allocation strategy: hungarian (minimum total cost), auction (near minimum), greedy, or a plugin as module:name or as the name of an entry point in robot_swarm_orch.allocator
+    allocator: 'plan'  # task allocation strategy: plan (a sequence of orders for each robot); or one order at a time by hungarian (minimum total cost), auction (near minimum), greedy, or a plugin as module:name or as the name of an entry point in robot_swarm_orch.allocator
     bid_period_s: 0.5  # interval at which idle robots are asked to bid their travel time to waiting orders; 0: no bidding [s]; 0.0 to 60.0
     allocation_box_s: 0.03  # time budget of one task allocation round, after which the remaining orders are assigned greedily, and of its plugin calls; at most half of election_min_s [s]; 0.0 to 1.0
     battery_reserve: 0.1  # state of charge that a robot must have left when it reaches a charger; 0.0 to 0.9
@@ -79,7 +79,7 @@
     snapshot_entries: 20000  # most Raft log entries between snapshots; fewer if they are large; 10 to 10000000
     order_memory_s: 2419200.0  # retention time of finished orders for lookup and deduplication by id; counts only time with a leader [s]; 1.0 to 100000000.0
     orders_remembered: 1000000  # maximum number of finished orders retained for lookup and deduplication by id; the newest are kept; 100 to 10000000
-    look_ahead_s: 90.0  # busy robots that will be free within this time compete for waiting orders; 0: only idle robots do, and no order moves to a nearer robot [s]; 0.0 to 3600.0
+    look_ahead_s: 300.0  # busy robots that will be free within this time compete for waiting orders; 0: only idle robots do, and no order moves to a nearer robot [s]; 0.0 to 3600.0
     top_up_below: 0.85  # opportunity charging: state of charge below which an idle robot goes to a spare charger while demand is low; 0: never; 0.0 to 1.0
     charger_chooser: ''  # plugin that chooses among the free chargers, as module:name or as the name of an entry point in robot_swarm_orch.charger_chooser; empty: the nearest
     parking_chooser: ''  # plugin that chooses among the free parking places, as module:name or as the name of an entry point in robot_swarm_orch.parking_chooser; empty: see park_near_demand

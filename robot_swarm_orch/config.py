@@ -28,7 +28,10 @@ STILL_MPS = 0.02
 """Slower than this a robot stands, whoever looks at it [m/s]."""
 
 ALLOCATORS: Dict[str, Any] = dict.fromkeys(('hungarian', 'greedy', 'auction'))
-"""The values of `allocator`; `coordinator/assignment/strategies.py` fills in the functions."""
+"""The one-step values of `allocator`; `assignment/strategies.py` fills in the functions."""
+
+PLAN = 'plan'
+"""The value of `allocator` with which the leader keeps a plan for each robot."""
 
 
 def param(default, doc: str, low=None, high=None, live: bool = False):
@@ -241,9 +244,9 @@ class CoordinatorConfig:
     allocation_period_s: float = param(
         0.1, 'minimum interval between task allocation rounds [s]', 0.01, 60.0)
     allocator: str = param(
-        'hungarian', 'task allocation strategy: hungarian (minimum total cost), auction (near '
-        'minimum), greedy, or a plugin as module:name or as the name of an entry point in '
-        'robot_swarm_orch.allocator')
+        PLAN, 'task allocation strategy: plan (a sequence of orders for each robot); or one order '
+        'at a time by hungarian (minimum total cost), auction (near minimum), greedy, or a plugin '
+        'as module:name or as the name of an entry point in robot_swarm_orch.allocator')
     bid_period_s: float = param(
         0.5, 'interval at which idle robots are asked to bid their travel time to waiting orders; '
         '0: no bidding [s]', 0.0, 60.0)
@@ -297,7 +300,7 @@ class CoordinatorConfig:
         1_000_000, 'maximum number of finished orders retained for lookup and deduplication by '
         'id; the newest are kept', 100, 10_000_000)
     look_ahead_s: float = param(
-        90.0, 'busy robots that will be free within this time compete for waiting orders; 0: only '
+        300.0, 'busy robots that will be free within this time compete for waiting orders; 0: only '
         'idle robots do, and no order moves to a nearer robot [s]', 0.0, 3600.0)
     top_up_below: float = param(
         0.85, 'opportunity charging: state of charge below which an idle robot goes to a spare '
@@ -342,7 +345,7 @@ class CoordinatorConfig:
 def plugin_targets(config: CoordinatorConfig) -> Dict[str, str]:
     """Return `module:name` of each configured plugin, by parameter; ConfigError if unknown."""
     targets = {}
-    for role, built_in in (('allocator', ALLOCATORS), ('charger_chooser', ('',)),
+    for role, built_in in (('allocator', (PLAN, *ALLOCATORS)), ('charger_chooser', ('',)),
                            ('parking_chooser', ('',))):
         name = getattr(config, role)
         if name in built_in:

@@ -46,7 +46,13 @@ class ExpectedWaits:
 
     def delay(self, robot: str, order: OrderRecord) -> Delay:
         """Return how traffic would hold up an idle robot that began an order now."""
-        return self._delay(robot, stops_of(self._view, order))
+        view, stops = self._view, stops_of(self._view, order)
+        if view.now_s >= self._fresh_until_s or view.state.engaged != self._engaged:
+            self._fresh_until_s, self._engaged = view.now_s + _FRESH_S, view.state.engaged.copy()
+            self._delays.clear()
+        if (key := (robot, stops)) not in self._delays:
+            self._delays[key] = self._ask(Estimates.expected_delay, robot, stops) or Delay()
+        return self._delays[key]
 
     def announce(self, robot: str, order: OrderRecord) -> None:
         """Count on an order that a robot is about to begin."""
@@ -57,23 +63,10 @@ class ExpectedWaits:
         """Return whether a robot without an order has to make way for another."""
         return bool(self._ask(Estimates.is_in_the_way, robot))
 
-    def delay_to(self, robot: str, node: int) -> Delay:
-        """Return how traffic would hold up an idle robot that set out for a node now."""
-        return self._delay(robot, (Stop(node),))
-
     def arrives_in_s(self, robot: str, node: int) -> float:
         """Return how long a robot is scheduled to take to a node; -inf if it is not."""
         arrival_s = self._ask(Estimates.arrival_s, robot, node)
         return -inf if arrival_s is None else arrival_s - self._view.now_s
-
-    def _delay(self, robot: str, stops: Tuple[Stop, ...]) -> Delay:
-        view, key = self._view, (robot, stops)
-        if view.now_s >= self._fresh_until_s or view.state.engaged != self._engaged:
-            self._fresh_until_s, self._engaged = view.now_s + _FRESH_S, view.state.engaged.copy()
-            self._delays.clear()
-        if key not in self._delays:
-            self._delays[key] = self._ask(Estimates.expected_delay, robot, stops) or Delay()
-        return self._delays[key]
 
     def _ask(self, method: Callable[..., _T], robot: str, *arguments: object) -> Optional[_T]:
         """Ask for an estimate if the schedule leads a robot; a failure costs no order."""

@@ -3,10 +3,10 @@
 """
 The ghost bound: orders an hour if robots could drive through each other.
 
-The same site, seed, dwell times and allocator as the real fleet, but each robot is always alone:
-a leg takes the analytic time of its route (`edge.planning.drive_time_s`), commands take no time,
-and nobody waits for anybody, nor for a door or lift to come. What a real fleet reaches of this
-bound says what traffic costs.
+The same site, seed and dwell times as the real fleet, but each robot is always alone: a leg takes
+the analytic time of its route (`edge.planning.drive_time_s`), commands take no time, and nobody
+waits for anybody, nor for a door or lift to come. What a real fleet reaches of this bound says what
+traffic costs. Ghosts take one order at a time, so a fleet that plans well can exceed the bound.
 """
 
 from dataclasses import dataclass, replace
@@ -17,8 +17,7 @@ from typing import Sequence, Tuple
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.coordinator.assignment.allocation import (
-    allocate, ALLOCATORS, Candidate, TravelTimes)
+from robot_swarm_orch.coordinator.assignment.allocation import allocate, ALLOCATORS, Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.sim.orders import OrderStream
@@ -50,6 +49,17 @@ class _Waiting:
     placed_ms: int
     order: Order
     deadline_s: float = 0.0
+
+
+class _RouteCosts:
+    """What an allocation asks of `TravelTimes`, by a ghost's own routes and without a budget."""
+
+    def __init__(self, planner: Planner):
+        self._planner = planner
+
+    def to_goals(self, robots, goals):
+        return self._planner.costs_s([goal for goal, in goals], [robot.node for robot in robots],
+                                     [robot.yaw_rad for robot in robots]).T
 
 
 def heading_of(site: Site, a: int, b: int) -> float:
@@ -89,8 +99,7 @@ class Ghosts:
         self._ready_s = {handover.place: handover.opens_s for handover in site.handovers}
         self._world = world
         self._strategy = ALLOCATORS[allocator]
-        self._travel = TravelTimes(self._planner)
-        self._knows_all_ways = stream is not None
+        self._travel = _RouteCosts(self._planner)
         self._at = {}  # robot -> (node, yaw)
         for name, node in placement or site.place_robots(robots):
             self._at[name] = (node, heading_of(site, node, site.successors[node][0]))
@@ -118,8 +127,6 @@ class Ghosts:
         for order in self._stream.refill(len(self._waiting)):
             self._waiting[order.order_id] = _Waiting(order.order_id, order.priority, now_ms, order)
             self._backlog.put(self._waiting[order.order_id])
-            if self._knows_all_ways:  # else a round learns one, and a small fleet has few rounds
-                self._planner.table(self._node(order.pick)).finish()
         given = allocate(self._strategy, [Candidate(robot, *self._at[robot]) for robot in free],
                          self._backlog.look(now_ms, 0.0), self._travel)
         for _, order_id, _ in given:

@@ -12,6 +12,7 @@ import pytest
 from robot_swarm_orch.coordinator.assignment.allocation import (
     allocate, Candidate, LANES_AT_ONCE, TravelTimes)
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
+from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS, greedy, hungarian
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
@@ -31,11 +32,11 @@ class Line:
     def admit(self, goals):
         return set(goals)
 
-    def to_each(self, goals, nodes, yaws):
-        return np.abs(np.array(goals)[:, None] - nodes).astype(float)
+    def to_goals(self, robots, goals):
+        return np.abs(np.array([[one.node] for one in robots]) - np.ravel(goals)).astype(float)
 
-    def for_battery(self, costs_s):
-        return costs_s
+    def penalties_s(self, goal, robot):
+        return 0.0
 
 
 def shared_out(robots, orders, lane_of=lambda _: Lane(0), now_ms=0, now_s=0.0, strategy=hungarian):
@@ -231,6 +232,22 @@ def test_travel_times_are_the_planners():
     travel, nodes, yaws_rad = TravelTimes(planner), np.array([0, 5, goal]), np.array([0., 1., 2.])
     times = travel.to(goal, nodes, yaws_rad)
     assert times == pytest.approx([planner.cost_s(0, 0.0, goal), planner.cost_s(5, 1.0, goal), 0])
-    assert (travel.to_each([goal, 0], nodes, yaws_rad)[0] == times).all()
-    flown_s = np.hypot(*(site.xy[0] - site.xy[5])) / ROBOT.speed_mps
-    assert travel.to_each([0, goal], nodes, yaws_rad)[0, 1] == pytest.approx(flown_s)
+
+
+@pytest.mark.parametrize('robots, places', [(2, 900), (40, 3), (60, 900)])
+def test_on_a_large_site_an_idle_robot_gets_true_times_or_waits_for_them(robots, places):
+    count = 3000  # a one-way loop, on which the node behind a robot is the furthest
+    site = load_site({
+        'nodes': {f'n{i}': [2.0 * min(i, count - 1 - i), 2.0 * (2 * i >= count)]
+                  for i in range(count)},
+        'edges': [[f'n{i}', f'n{(i + 1) % count}', 'oneway'] for i in range(count)]})
+    travel, exact = TravelTimes(Planner(site, ROBOT)), RouteCosts(Planner(site, ROBOT))
+    idle = [Candidate(f'r{number}', 7 + 41 * number, 0.0) for number in range(robots)]
+    goals = [(3 * number,) for number in range(places)]
+    true_s = np.array([exact.from_node(one.node)[np.ravel(goals)] for one in idle])
+    for _ in range(5):
+        times_s = travel.to_goals(idle, goals)
+        known = np.isfinite(times_s).all(axis=1)
+        assert times_s[known] == pytest.approx(true_s[known])
+        assert np.isinf(times_s[~known]).all()
+    assert known.all()

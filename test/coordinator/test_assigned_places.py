@@ -6,7 +6,7 @@ import pytest
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.site import load_site
-from test_look_ahead import ring
+from test_busy_robots import ring
 
 SITE = ring(8, a=('station', 0), c1=('charger', 1), c2=('charger', 3), p1=('parking', 2),
             p2=('parking', 5))

@@ -12,12 +12,12 @@ from ring_hall import move, start
 from robot_swarm_orch.coordinator import containment, leader, replica, requests
 from robot_swarm_orch.coordinator.assignment.dispatch import PHASES
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
 from robot_swarm_orch.coordinator.assignment.phases.hand_over import HandOver
 from robot_swarm_orch.coordinator.assignment.phases.places import Places
-from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Reassign
+from robot_swarm_orch.coordinator.assignment.phases.reassign import Reassign
+from robot_swarm_orch.coordinator.assignment.plan.planner import Planner
 from robot_swarm_orch.coordinator.containment import Containment, Kernel, WorkingOn
 from robot_swarm_orch.coordinator.leadership import order_intake
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
@@ -87,7 +87,7 @@ class Trial:
 
 @pytest.mark.parametrize('owner, name', [
     (OrderStarts, 'lane_of'), (OrderStarts, 'begin'), (OrderPlaces, 'options'),
-    (Places, '_check'), (HandOver, '_check'), (Reassign, '_check'), (Improve, '_check')])
+    (Places, '_check'), (HandOver, '_check'), (Reassign, '_check')])
 def test_an_order_that_raises_is_set_aside_says_why_and_can_be_cancelled(monkeypatch, owner, name):
     trial = Trial()
     plant(monkeypatch, owner, name, 'bad')
@@ -102,7 +102,7 @@ def test_an_order_that_raises_is_set_aside_says_why_and_can_be_cancelled(monkeyp
 
 
 @pytest.mark.parametrize('owner, name', [
-    *((phase, 'propose') for phase in PHASES.values()), (Matching, 'match'),
+    *((phase, 'propose') for phase in PHASES.values()), (Planner, 'match'),
     (Scheduling, 'advance'), (SchedulePolicy, 'out_of_turn'), (Estimates, 'expected_delay'),
     (Advisor, 'advise'), (StallMonitor, 'step'), (Eligibility, 'who_could'),
     (leader, 'view_of')])

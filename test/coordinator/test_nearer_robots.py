@@ -3,7 +3,7 @@
 """An order moves to a robot that becomes free much nearer to its first place."""
 
 import pytest
-from robot_swarm_orch.coordinator.assignment.phases import reassign
+from robot_swarm_orch.coordinator.assignment.plan import takeovers
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 
 pytestmark = pytest.mark.tier('commit')
@@ -60,5 +60,5 @@ def test_it_stays_if_its_place_was_chosen_from_a_group_for_its_robot():
 
 
 def test_it_moves_only_once(monkeypatch):
-    monkeypatch.setattr(reassign, 'TO_TAKE_OVER', reassign.TO_TAKE_OVER._replace(share=1.0))
+    monkeypatch.setattr(takeovers, '_CHANGE_SHARE', 0.0)
     assert robots_of({'middle': 4, 'near': 8}) == ['far', 'middle']

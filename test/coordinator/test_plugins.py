@@ -14,7 +14,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.plugins import host as hosting, Order, Robot
 from robot_swarm_orch.plugins.host import PluginHost
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
-from test_look_ahead import ring
+from test_busy_robots import ring
 
 ROOT = Path(__file__).resolve().parents[2]
 PLUGINS = """
@@ -140,4 +140,4 @@ def test_the_manual_writes_an_allocator_and_compares_it(tmp_path):
     table = subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', *command], check=True,
                            capture_output=True, text=True).stdout.splitlines()
     assert [row.split()[:3] + row.split()[-1:] for row in table[1:]] == [
-        [name, 'PASS', '12', '0'] for name in ('hungarian', 'my_allocator:oldest_first')]
+        [name, 'PASS', '12', '0'] for name in ('plan', 'my_allocator:oldest_first')]

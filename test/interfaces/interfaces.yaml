@@ -426,7 +426,7 @@ parameters:
   /coordinator_c1:
     allocation_box_s: double, default 0.03, 0.0 to 1.0, read-only
     allocation_period_s: double, default 0.1, 0.01 to 60.0, read-only
-    allocator: string, default 'hungarian', read-only
+    allocator: string, default 'plan', read-only
     autostart: bool, default True, read-only
     battery_error: double, default 0.05, 0.0 to 1.0, read-only
     battery_reserve: double, default 0.1, 0.0 to 0.9, read-only
@@ -466,7 +466,7 @@ parameters:
     lease_s: double, default 1.0, 0.1 to 30.0, read-only
     lease_warn_s: double, default 0.3, 0.0 to 30.0, read-only
     log_format: string, default 'text', may change
-    look_ahead_s: double, default 90.0, 0.0 to 3600.0, read-only
+    look_ahead_s: double, default 300.0, 0.0 to 3600.0, read-only
     metrics_address: string, default '127.0.0.1', read-only
     metrics_port: integer, default 0, 0 to 65535, read-only
     nice: integer, default 0, 0 to 19, read-only

@@ -5,7 +5,8 @@
 from dataclasses import replace
 
 import pytest
-from robot_swarm_orch.coordinator.assignment import arrivals, busy_robots
+from robot_swarm_orch.coordinator.assignment import arrivals
+from robot_swarm_orch.coordinator.assignment.plan import busy_robots
 from robot_swarm_orch.edge import agent
 from robot_swarm_orch.edge.tick import load_limits
 from robot_swarm_orch.errors import SiteError

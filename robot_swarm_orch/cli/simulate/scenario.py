@@ -43,8 +43,8 @@ def add_simulate(verbs: Subcommands) -> None:
     add('--save', type=Path, metavar='YAML',
         help='write the scenario with its site and seed into one file (default: none)')
     add('--allocator', action='append', default=[], metavar='NAME',
-        help='use hungarian, auction, greedy or a plugin such as module:function (default: the '
-        "file's); given several times, compare them in a table")
+        help='use plan, hungarian, auction, greedy or a plugin such as module:function (default: '
+        "the file's); given several times, compare them in a table")
     add('--full', action='store_true',
         help='run until duration_s, and check batteries and invariants for that long')
     add_json(command)

@@ -1,20 +1,17 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which robot, idle or soon free (`look_ahead.py`), carries out which waiting order.
+The travel times of robots to waiting orders, and the allocation of one order to each robot.
 
-All those robots and all waiting orders are looked at together. What a pair costs is the robot's
-travel time to the order's first place, less the order's bonus (`backlog.py`). Travel times come
-from the robot's own bid, if there is a fresh one, else from one distance table per place
-(`routing/planning.py`), looked up for all robots at once; of a place whose table nobody has
-made yet they are as the crow flies. Who may do what, and has the battery for it, is
+What a pair costs is the robot's travel time to the order's first place, less the order's bonus
+(`backlog.py`). Travel times come from the robot's own bid, if there is a fresh one, else from
+route searches (`route_costs.py`). Who may do what, and has the battery for it, is
 `Candidate.may`'s to say. How the least total is found is the business of the `strategies.py`.
 """
 
 from collections import Counter
-from functools import cache
 from itertools import groupby, islice
-from math import hypot, isnan, nan
+from math import hypot, nan
 from typing import NamedTuple, Tuple
 
 import numpy as np
@@ -23,13 +20,14 @@ from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.strategies import (  # noqa: F401 - also here
     ALLOCATORS, warm_up)
 from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
-from scipy.spatial.distance import cdist
 
 LANES_AT_ONCE = 1024
 """Lanes that one allocation looks at, those with the most urgent orders; bounds its time."""
 
 _ARCS_AT_ONCE = 400
 """A decision makes one new distance table, or on a small site as many as have so many arcs."""
+
+_TABLES_BYTES = 32 << 20
 
 _HEADING_S = 2.0
 """A route cost that is this close to the quickest route differs only by the first turn [s]."""
@@ -89,18 +87,18 @@ class Candidate(NamedTuple):
 
 class TravelTimes:
     """
-    Travel times to places, with few new distance tables for each call of `admit`.
+    Driving times (`routes`), and the planner's costs, with few new tables for each `admit`.
 
-    On a large map, or without Numba, a table takes tens of milliseconds, so a burst of orders to
-    new places, or a jam of robots on their way to them, must not make them all in one decision:
-    consensus timers wait behind it.
+    On a large map, or without Numba, a planner's table takes tens of milliseconds, so a jam of
+    robots on their way to new places must not make them all in one decision: consensus timers wait
+    behind it.
     """
 
     def __init__(self, planner):
         """Use the tables of an edge.planning.Planner."""
         self._planner = planner
         self._x_m, self._y_m = planner.site.xy.T.tolist()
-        self.routes = RouteCosts(planner.for_estimates())
+        self.routes = RouteCosts(planner.for_estimates(), memory_bytes=_TABLES_BYTES)
         self._at_once = max(1, _ARCS_AT_ONCE // max(1, planner.graph.count))
 
     def admit(self, goals):
@@ -114,31 +112,23 @@ class TravelTimes:
         """Return the travel times [s] of robots at `nodes` with headings `yaws_rad`, (n,)."""
         return self._planner.table(goal).costs_s(nodes, yaws_rad)
 
-    def to_each(self, goals, nodes, yaws_rad):
-        """Return the travel times (goals, n) [s]: by the tables that are known, else as flown."""
-        planner, xy = self._planner, self._planner.site.xy
-        known = np.array([planner.has_whole(goal) for goal in goals])
-        if known.all():
-            return planner.costs_s(goals, nodes, yaws_rad)
-        result, goals = np.empty((len(goals), len(nodes))), np.array(goals)
-        result[known] = planner.costs_s(goals[known].tolist(), nodes, yaws_rad)
-        way = xy[goals[~known]][:, None] - xy[nodes]
-        result[~known] = np.hypot(way[..., 0], way[..., 1]) / planner.robot.speed_mps
-        for row in np.flatnonzero(~known) if planner.site.rides else ():
-            table = self.routes.within_budget(int(goals[row]))  # floors lie anywhere in the plane
-            if table is not None:
-                result[row] = table[nodes]
-        return result
+    def to_goals(self, robots, goals):
+        """
+        Return the driving times of Candidates to the nearest node of each goal [s].
 
-    def to_nearest(self, goals, nodes):
-        """Return the travel times [s] to the nearest goal; as flown, if the budget is used up."""
-        table, xy = self.routes.within_budget(*goals), self._planner.site.xy
-        return table[nodes] if table is not None else cdist(
-            xy[nodes], xy[list(goals)]).min(axis=1) / self._planner.robot.speed_mps
+        Only idle robots, which come first, get searches. What is not known yet is inf.
+        """
+        nodes, idle = [robot.node for robot in robots], sum(not one.free_in_s for one in robots)
+        return np.vstack([self.routes.between(nodes[:idle], goals),
+                          self.routes.by_goals(nodes[idle:], goals)])
 
-    def for_battery(self, costs_s):
-        """Return route costs [s] cut to the longest drive: their penalties use no charge."""
-        return np.minimum(costs_s, self.routes.longest_s)
+    def penalties_s(self, goal, robot):
+        """Return what the penalties that steer traffic add to a Candidate's bid for a goal [s]."""
+        if not self._planner.has_whole(goal):
+            return 0.0
+        plain_s = self.routes.between([robot.node], [(goal,)]).item()
+        extra_s = self._planner.table(goal).cost_s(robot.node, robot.yaw_rad) - plain_s
+        return extra_s if _HEADING_S < extra_s < np.inf else 0.0
 
     def least_s(self, goal, node):
         """
@@ -181,48 +171,9 @@ class Problem:
         self.robots, self._queues = robots, queues
         self._chosen = _some(chosen, np.diff(queues.first), len(robots))
         self.lanes = [queues.lanes[lane] for lane in self._chosen.tolist()]
-        goals = [lane.goals(queues.pick_nodes) for lane in self.lanes]
-        lanes = [lane._replace(goal=nodes[0]) if lane.pick and len(nodes) == 1 else lane
-                 for lane, nodes in zip(self.lanes, goals)]
-        travel.admit([lane.goal for lane in lanes if lane.goal >= 0])
-        costs_s, starts = _route_costs(robots, lanes, travel), [robot.node for robot in robots]
-        to_nearest = cache(lambda nodes: travel.to_nearest(nodes, starts))
-        for column, nodes in enumerate(goals):
-            if len(nodes) > 1:
-                costs_s[:, column] = to_nearest(nodes)
-        open_s = costs_s if reach is None else reach.on_open_lanes(robots, goals, costs_s)
-        is_apart = np.isinf(open_s)
-        costs_s = np.where(is_apart, costs_s, open_s)
-        self.times_s = _own_times(robots, lanes, costs_s)
-        if reach is not None and reach.is_scheduled:
-            self._without_penalties(goals, costs_s, reach)
-        if not all(isnan(robot.range_s) for robot in robots):
-            costs_s = travel.for_battery(costs_s)
-            if reach is not None:
-                self._use_direct_routes(goals, costs_s, reach)
-        self.able_s = allowed(robots, lanes, self.times_s, costs_s=costs_s)
-        self.able_s[is_apart] = np.inf
+        self.times_s, self.able_s = pair_times(robots, self.lanes, queues.pick_nodes, travel, reach)
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())
-
-    def _use_direct_routes(self, goals, costs_s, reach):
-        """Leave out the penalties for which a full battery would never last for an order."""
-        tails_s = np.array([min(lane.tail_s, lane.step_s) for lane in self.lanes])
-        for row, robot in enumerate(self.robots):
-            for column in np.flatnonzero((tails_s < robot.range_s) & (
-                    costs_s[row] + tails_s > robot.range_s)).tolist() if robot.is_full else ():
-                costs_s[row, column] = min(costs_s[row, column],
-                                           reach.way_s(robot.name, robot.node, *goals[column]))
-
-    def _without_penalties(self, goals, costs_s, reach):
-        """Scale travel times and bids to the quickest routes, which a schedule takes."""
-        to_node_s = np.array([reach.routes(robot.name).from_node(robot.node)
-                              for robot in self.robots])
-        to_nearest = cache(lambda nodes: to_node_s[:, list(nodes)].min(axis=1, initial=np.inf))
-        direct_s = np.column_stack([to_nearest(nodes) for nodes in goals])
-        differs = np.isfinite(costs_s + direct_s) & (costs_s > 0.0)
-        differs[differs] = abs(costs_s[differs] - direct_s[differs]) > _HEADING_S
-        self.times_s[differs] *= direct_s[differs] / costs_s[differs]
 
     def solve(self, strategy, costs_s, has_time=None):
         """Return (row, column, order id) of each pair that a strategy finds for these costs."""
@@ -260,37 +211,53 @@ def _some(lanes, lengths, robots):
     return lanes[:max(LANES_AT_ONCE, enough)]
 
 
+def pair_times(robots, lanes, pick_nodes, travel, reach=None):
+    """
+    Return the travel times of Candidates (rows) to lanes [s], and those of the pairs that can be.
+
+    The second has inf for the others. See `allocate` for the arguments.
+    """
+    goals = [lane.goals(pick_nodes) for lane in lanes]
+    costs_s = _driving_times(robots, goals, travel)
+    open_s = costs_s if reach is None else reach.on_open_lanes(robots, goals, costs_s)
+    is_apart = np.isinf(open_s)
+    costs_s = np.where(is_apart, costs_s, open_s)
+    times_s = _own_times(robots, goals, costs_s, travel)
+    able_s = allowed(robots, lanes, times_s, costs_s=costs_s)
+    able_s[is_apart] = np.inf
+    return times_s, able_s
+
+
 def travel_times(robots, lanes, travel):
     """Return the travel times of Candidates to the first places of lanes, (robots, lanes) [s]."""
-    return _own_times(robots, lanes, _route_costs(robots, lanes, travel))
+    goals = [lane.goals(None) for lane in lanes]
+    return _own_times(robots, goals, _driving_times(robots, goals, travel), travel)
 
 
-def _own_times(robots, lanes, costs_s):
-    """Return route costs (robots, lanes) at each robot's pace, or as it has bid [s]."""
-    result = (costs_s.T * np.array([robot.pace for robot in robots])).T
-    bidders = [(row, robot.bids_s) for row, robot in enumerate(robots) if robot.bids_s]
+def _driving_times(robots, goals, travel):
+    """Return the times for robots as they are configured; 0 where a lane has no goal [s]."""
+    distinct = [nodes for nodes in dict.fromkeys(goals) if nodes]
+    times_s = np.zeros((len(robots), len(distinct) + 1))
+    if distinct:
+        times_s[:, :-1] = travel.to_goals(robots, distinct)
+    column_of = {nodes: column for column, nodes in enumerate(distinct)}
+    return times_s[:, [column_of.get(nodes, -1) for nodes in goals]]
+
+
+def _own_times(robots, goals, costs_s, travel):
+    """Return driving times (robots, lanes) at each robot's pace, or as it has bid [s]."""
+    result = costs_s * np.array([robot.pace for robot in robots])[:, None]
+    bidders = [(row, robot) for row, robot in enumerate(robots) if robot.bids_s]
     columns = {}
-    for index, lane in enumerate(lanes) if bidders else ():
-        columns.setdefault(lane.goal, []).append(index)
-    for row, bids_s in bidders:
-        for node, offered_s in bids_s:
-            for index in columns.get(node, ()):
-                result[row, index] = offered_s
+    for index, nodes in enumerate(goals) if bidders else ():
+        columns.setdefault(nodes, []).append(index)
+    if bidders:
+        travel.admit([node for _, robot in bidders for node, _ in robot.bids_s])
+    for row, robot in bidders:
+        for node, offered_s in robot.bids_s:
+            if (asked := columns.get((node,))) and costs_s[row, asked[0]] < np.inf:
+                result[row, asked] = max(0.0, offered_s - travel.penalties_s(node, robot))
     return result
-
-
-def _route_costs(robots, lanes, travel):
-    """Return the same for robots as the coordinator has them configured."""
-    goals = sorted({lane.goal for lane in lanes} - {-1})
-    result = np.zeros((len(lanes), len(robots)))  # so that a lane's times lie side by side
-    if goals:
-        nodes = np.array([robot.node for robot in robots])
-        yaws_rad = np.array([robot.yaw_rad for robot in robots])
-        by_goal = travel.to_each(goals, nodes, yaws_rad)
-        column = {goal: index for index, goal in enumerate(goals)}
-        at_goal = [index for index, lane in enumerate(lanes) if lane.goal >= 0]
-        result[at_goal] = by_goal[[column[lanes[index].goal] for index in at_goal]]
-    return result.T
 
 
 def allowed(robots, lanes, times_s, *, costs_s=None):

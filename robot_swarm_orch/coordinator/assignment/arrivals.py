@@ -1,18 +1,15 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Estimates when a robot gets to its next stops, and says when another robot is sooner."""
+"""Estimates when a robot gets to its next stops."""
 
 from math import inf
-from typing import List, NamedTuple, Optional, Sequence, Tuple, TypeVar
+from typing import List, NamedTuple, Optional, Sequence, Tuple
 
-import numpy as np
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.routing.planning import stop_cost_s
 from robot_swarm_orch.routing.schedule.errands import Stop
 from robot_swarm_orch.types import OrderKind
-
-_Times = TypeVar('_Times', float, np.ndarray)
 
 
 class Visit(NamedTuple):
@@ -21,28 +18,6 @@ class Visit(NamedTuple):
     node: int
     arrive_s: float
     leave_s: float
-
-
-class Lead(NamedTuple):
-    """Another robot is sooner if it saves more than `gain_s`, and needs less than a `share`."""
-
-    gain_s: float
-    share: Optional[float] = None
-
-    def limit_s(self, own_s: _Times) -> _Times:
-        """Return the time that another robot has to beat, given that of the order's own."""
-        limit_s = own_s - self.gain_s
-        return limit_s if self.share is None else np.minimum(limit_s, self.share * own_s)
-
-
-TO_WAIT = Lead(2.0)
-"""What a busy robot needs for an urgent order to wait for it, rather than take an idle one."""
-
-TO_SPARE_TRAFFIC = Lead(-4.0)
-"""The same where one more driving robot would hold up others: about as soon is enough."""
-
-TO_TAKE_OVER = Lead(8.0, 0.5)
-"""What an idle robot needs to take an order from the robot that is driving to it."""
 
 
 def stops_of(view: Availability, order: OrderRecord) -> Tuple[Stop, ...]:
@@ -62,19 +37,17 @@ def _loaded_s(view: Availability, robot: str, cost_s: float) -> float:
     return (cost_s - stop_cost_s(empty)) * empty.speed_mps / loaded.speed_mps + stop_cost_s(loaded)
 
 
-def visits(view: Availability, robot: str, stops: Sequence[Stop],
-           after: Optional[Visit] = None) -> Optional[List[Visit]]:
+def visits(view: Availability, robot: str, stops: Sequence[Stop]) -> Optional[List[Visit]]:
     """
     Return where a robot sets out, and then its visit to each stop, without traffic.
 
-    It sets out from where it is, or `after` another visit. The result is None if it has no route,
-    or if the round has used up its route searches.
+    The result is None if it has no route, or if the round has used up its route searches.
     """
     routes, pace = view.timed_routes(robot), view.consumption(robot).pace
     if view.node(robot) < 0:
         return None
     start_s = pace * view.to_node_s(robot)
-    found = [after or Visit(view.node(robot), start_s, start_s)]
+    found = [Visit(view.node(robot), start_s, start_s)]
     for stop in stops:
         table, last = routes.within_budget(stop.node), found[-1]
         if table is None or table.item(last.node) == inf:

@@ -100,9 +100,6 @@ class Waits(Protocol):
     def is_in_the_way(self, robot: str) -> bool:
         """Return whether a robot without an order has to make way for another."""
 
-    def delay_to(self, robot: str, node: int) -> Delay:
-        """Return how traffic would hold up an idle robot that set out for a node now."""
-
     def arrives_in_s(self, robot: str, node: int) -> float:
         """Return how long a robot is scheduled to take to a node; -inf if it is not."""
 

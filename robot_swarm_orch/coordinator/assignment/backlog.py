@@ -10,14 +10,14 @@ most urgent is found anew in each decision without a look at any order's record.
 Urgency is a bonus in seconds of travel, for an order's age and its level. Priority raises the
 level, and so do a near deadline and a due appointment. A higher level is more urgent than a lower
 one of any age (`head_starts.py`). To prevent starvation, the oldest order is promoted above all
-priorities and deadlines whenever `OVERTAKES` orders have started thanks to their head start.
+priorities and deadlines whenever `OVERTAKES` orders have started ahead of older ones.
 """
 
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.head_starts import HeadStarts
-from robot_swarm_orch.domain.orders import NORMAL_PRIORITY, OrderKind
+from robot_swarm_orch.domain.orders import OrderKind
 
 AGE_WEIGHT = 0.5
 """Seconds of travel that one second of waiting is worth."""
@@ -224,7 +224,9 @@ class Backlog:
         if not rows:
             return
         ranking, is_promoted = self._rank(now_ms, now_s), self._terms[4, :len(self._ids)] > 0.0
-        overtakes = int(((ranking.head_starts_s[rows] > 0.0) & ~is_promoted[rows]).sum())
+        is_ahead = (ranking.head_starts_s[rows] > 0.0) | (
+            ranking.ages_s[rows] < ranking.ages_s.max() - PATIENCE_S)
+        overtakes = int((is_ahead & ~is_promoted[rows]).sum())
         if served := [self._ids[row] for row in rows if self._ids[row] in self._starved]:
             # Promotions pile up while their orders are blocked. Younger ones await the next turn.
             served_s = max(ranking.ages_s[self._rows[name]] for name in served)
@@ -250,6 +252,22 @@ class Backlog:
         for row in np.union1d(oldest[:count], in_other_lanes[:count]).tolist():
             self._starved[self._ids[row]] = None
         self._set_promoted(self._starved, True)
+
+    def terms(self, order_ids, now_ms, now_s, running) -> np.ndarray:
+        """
+        Return the priorities, ages [s] and deadlines of some orders, as three rows.
+
+        running: (since_ms, *Urgency) of those that do not wait, by id. A promoted order, and one
+        whose appointment is due, has a priority above 255.
+        """
+        terms = self._terms[:, [self._rows.get(order_id, 0) for order_id in order_ids]]
+        for column, order_id in enumerate(order_ids) if running else ():
+            if order_id in running:
+                terms[:, column] = (*running[order_id], order_id in self._promoted)
+        since_ms, priority, deadline_s, must_begin_s, is_promoted = terms
+        levels_s, ages_s = _levels_and_ages_s(now_ms, now_s, since_ms, priority, 0.0, must_begin_s,
+                                              is_promoted)
+        return np.array([levels_s / PRIORITY_S, ages_s, deadline_s])
 
     def _rank(self, now_ms, now_s):
         """Return the _Ranking of all orders; a round computes it once, unless they change."""
@@ -289,14 +307,6 @@ class Backlog:
         used = np.bincount(self._lane[:len(self._ids)]).nonzero()[0].tolist()
         tails_s = (self.lanes[lane].tail_s for lane in used)
         return min((tail_s for tail_s in tails_s if tail_s >= 0.0), default=0.0)
-
-    def pressing_lanes(self, now_s):
-        """Return the Lanes with a raised priority, a near deadline or a due appointment."""
-        _, priority, deadline_s, must_begin_s = self._terms[:4, :len(self._ids)]
-        lane = self._lane[:len(self._ids)]
-        is_pressing = (priority > NORMAL_PRIORITY) | (now_s >= must_begin_s) | (
-            (deadline_s > 0.0) & (deadline_s - now_s < DEADLINE_HORIZON_S))
-        return {self.lanes[number] for number in np.unique(lane[is_pressing]).tolist()}
 
     def _number(self, lane):
         number = self._numbers.get(lane)
@@ -385,6 +395,11 @@ class Queues:
         """Return the nodes where orders begin, those of the most urgent first."""
         goals = [self.lanes[lane].goal for lane in (-self.heads_s()).argsort(kind='stable')]
         return tuple(dict.fromkeys(goal for goal in goals if goal >= 0))
+
+    def most_urgent(self, count):
+        """Return the ids of the most urgent orders of all lanes, in that order."""
+        in_order = np.lexsort((self._rows, -self.bonus_s))[:count]
+        return [self._ids[row] for row in self._rows[in_order].tolist()]
 
     def order_ids(self, lane, count):
         """Return the ids of the `count` most urgent orders of a lane."""

@@ -37,8 +37,7 @@ def foreseen(latest: Iterable[OrderRecord], idle: Sequence[Candidate],
         return {}
     goals = picks[-len(idle):]
     kept = [site.places.get(records[robot.name].parking) for robot in idle]
-    nodes = np.array([robot.node if place is None else place.node
-                      for robot, place in zip(idle, kept)])
-    ways_s = travel.to_each(goals, nodes, np.array([robot.yaw_rad for robot in idle]))
+    nodes = [robot.node if place is None else place.node for robot, place in zip(idle, kept)]
+    ways_s = travel.routes.between(nodes, [(goal,) for goal in goals]).T
     pairs = zip(*linear_sum_assignment(np.minimum(ways_s, _FAR_S)))  # there may be no way
     return {idle[robot].name: goals[goal] for goal, robot in pairs}

@@ -22,7 +22,7 @@ from robot_swarm_orch.coordinator.assignment.phases.hand_over import HandOver
 from robot_swarm_orch.coordinator.assignment.phases.match import Match, MatchNearest
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.phases.places import Places
-from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Reassign
+from robot_swarm_orch.coordinator.assignment.phases.reassign import Reassign
 from robot_swarm_orch.coordinator.assignment.phases.rest import Rest
 from robot_swarm_orch.coordinator.assignment.phases.urgency import Inherit
 from robot_swarm_orch.coordinator.assignment.resting_places import update_intents
@@ -40,7 +40,6 @@ PHASES: Dict[str, Type[Phase]] = {
     'reassign': Reassign,   # take orders from robots that cannot go on
     'match': Match,         # give waiting orders to robots
     'dig': Dig,             # move loads out of the way of waiting orders
-    'improve': Improve,     # move orders to spare robots that are much nearer
     'rest': Rest,           # send the other robots to charge, park or wait
     'estimate': Estimate,   # update the cost of waiting orders
 }

@@ -176,8 +176,9 @@ class Eligibility:
     def to_goal_s(self, name: str, lane: Lane) -> float:
         """Return the route cost from a robot to where a lane's orders begin [s]."""
         view, goals = self._view, lane.goals(self._pick_nodes)
-        if lane.goal >= 0 and view.is_uniform:  # the allocator has that table already
-            return float(view.parts.travel.least_s(lane.goal, view.node(name)))
+        if goals and view.is_uniform and (table := view.parts.travel.routes.known_from(
+                view.node(name))) is not None:
+            return float(table[list(goals)].min())
         return view.way_s(name, view.node(name), *goals) if goals else 0.0
 
     def _limits(self, name: str) -> Tuple[float, Tuple[str, ...]]:

@@ -1,114 +1,111 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Matches robots with waiting orders: by a built-in allocator with look-ahead, or a plugin."""
+"""Gives one order to each robot that is idle or soon free, by a named allocator or a plugin."""
 
 from math import inf
-from typing import Callable, Collection, Dict, Hashable, List, Sequence, Tuple
+from typing import Callable, Dict, Hashable, List, NamedTuple, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Problem
-from robot_swarm_orch.coordinator.assignment.availability import Availability
-from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Queues
-from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
-from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead
-from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
+from robot_swarm_orch.coordinator.assignment.backlog import Queues
+from robot_swarm_orch.coordinator.assignment.expected_waits import Pairs, with_waits
+from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Round
+from robot_swarm_orch.coordinator.assignment.plan.busy_robots import BusyRobots
+from robot_swarm_orch.coordinator.assignment.plan.problem import TOPPING_UP_S
+from robot_swarm_orch.coordinator.assignment.plan.tasks import travel_weight
 from robot_swarm_orch.coordinator.assignment.strategies import AT_ONCE, hungarian
+from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
 
-_REPLAN_S = 1.0  # how often plans are revised while no order or idle robot comes or goes
-_WAITS_MAX = 6  # searches for expected waits in one allocation
+_PERIOD_S = 1.0  # between allocations while no order or idle robot comes or goes
+
+
+class Matches(NamedTuple):
+    """What an allocation has decided."""
+
+    starts: Dict[str, Tuple[str, str]]  # an idle robot, and why that one, by order id
+    awaited: List[str]                  # ids of the orders that busy robots are to do next
+    moves: List[Tuple[OrderRecord, str, str]]  # a running order, its new robot, and why
+
+
+def why_planned(robot: str, after: str, free_in_s: float, away_s: float,
+                idle: Optional[Tuple[str, float]]) -> str:
+    """Return why an order waits for a busy robot; idle: the nearest idle one, and how far."""
+    why = OrderReason.PLANNED_FOR(robot=robot, order=after, free_in_s=free_in_s, away_s=away_s)
+    return OrderReason.IDLE_IS_FARTHER(why=why, other=idle[0], other_s=idle[1]) if idle else why
 
 
 class Matching:
     """The allocator of one leadership."""
 
-    def __init__(self, view: Availability, backlog: Backlog, busy: BusyRobots,
-                 plugins: PluginCalls):
-        """Start without plans."""
-        self._view, self._backlog, self._busy, self._plugins = view, backlog, busy, plugins
-        self._strategy = ALLOCATORS.get(view.config.allocator, hungarian)
-        self._ahead = LookAhead(view.state, backlog, view.config.look_ahead_s)
-        self._unchanged: Hashable = None
-        self._unchanged_until_s = -inf
+    def __init__(self, fleet: Fleet, busy: BusyRobots):
+        """Start with no order left to a busy robot."""
+        self._fleet, self._view, self._busy = fleet, fleet.view, busy
+        self._strategy = ALLOCATORS.get(fleet.view.config.allocator, hungarian)
+        self._whys: Dict[str, str] = {}  # of the orders that are left to busy robots
+        self._situation: Hashable = None
+        self._due_s = -inf
         self._is_by_plugin = False
-        self.planned: List[str] = []  # ids of the orders that the last `match` left to busy robots
 
-    def match(self, idle: Sequence[Candidate], queues: Queues, topping_up: Collection[str],
-              load: float, has_time: Callable[[], bool]) -> Dict[str, Tuple[str, str]]:
-        """Return (idle robot, why that one) by the id of each order that should start now."""
-        parts, now_s, ahead, self.planned = self._view.parts, self._view.now_s, self._ahead, []
-        names = dict.fromkeys(robot.name for robot in idle)
-        situation = self._backlog.version, len(queues.bonus_s), tuple(names)
-        if (not idle or not queues.lanes or self._plugins.must_wait('allocator')
-                or situation == self._unchanged and now_s < self._unchanged_until_s):
-            return {}
-        ending = [robot for name in ahead.plans if name not in names
-                  for robot in self._busy.between_orders(name)]
+    def is_due(self, idle: Sequence[Candidate]) -> bool:
+        """Return whether to allocate in this round."""
+        return bool(idle) and (self._view.now_s >= self._due_s
+                               or self._situation != self._situation_of(idle))
+
+    def _situation_of(self, idle: Sequence[Candidate]) -> Hashable:
+        return self._fleet.queue.backlog.version, tuple(robot.name for robot in idle)
+
+    def match(self, idle: Sequence[Candidate], queues: Queues, round_: Round,
+              has_time: Callable[[], bool]) -> Matches:
+        """Return what idle robots begin."""
+        view, plugins = self._view, self._fleet.plugins
+        if not idle or not queues.lanes or plugins.must_wait('allocator'):
+            return Matches({}, [], [])
         # Beyond AT_ONCE robots, an allocation without Numba would no longer be optimal.
-        busy = self._busy.free_soon(AT_ONCE - len(idle) - len(ending))
-        problem = Problem([*idle, *ending, *busy], queues, parts.travel, self._view)
-        pairs = self._plugins.allocate(problem)
+        problem = Problem([*idle, *self._busy.free_soon(AT_ONCE - len(idle))], queues,
+                          view.parts.travel, view)
+        pairs = plugins.allocate(problem)
         self._is_by_plugin = pairs is not None
         if pairs is None:
-            pairs = self._solve(problem, ahead.costs_s(
-                now_s, parts.ros_time(), problem, topping_up, load), has_time)
-        reasons, starts = problem.reasons(pairs), {}
-        for row, _, order_id in pairs:
-            if row < len(idle):
-                plan, why = ahead.plans.get(idle[row].name), reasons.of(row)
-                if plan is not None and plan.order_id == order_id:
-                    why = OrderReason.PLANNED(order=plan.after, why=why)
-                if self._is_by_plugin:
-                    why = OrderReason.BY_PLUGIN(plugin=parts.config.allocator, why=why)
-                starts[order_id] = idle[row].name, why
-        ahead.revise(now_s, problem, pairs)
-        self.planned = [plan.order_id for plan in ahead.plans.values()]
-        is_settled = not starts and bool(ahead.plans or self._is_by_plugin)
-        self._unchanged = situation if is_settled else None
-        self._unchanged_until_s = now_s + _REPLAN_S
-        return starts
+            pairs = with_waits(view, idle, self._costs_s(problem, round_.load), lambda costs_s: (
+                problem.solve(self._strategy, costs_s, has_time)), has_time)
+        reasons = problem.reasons(pairs)
+        starts = {order_id: (idle[row].name, self._signed(reasons.of(row)))
+                  for row, _, order_id in pairs if row < len(idle)}
+        self._explain(problem, pairs)
+        is_settled = not starts and bool(self._whys or self._is_by_plugin)
+        self._situation = self._situation_of(idle) if is_settled else None
+        self._due_s = view.now_s + _PERIOD_S
+        return Matches(starts, list(self._whys), [])
 
-    def _solve(self, problem: Problem, costs_s: np.ndarray,
-               has_time: Callable[[], bool]) -> List[Tuple[int, int, str]]:
-        """
-        Return the best pairs, counting the waits that the schedule expects for idle robots.
+    def _costs_s(self, problem: Problem, load: float) -> np.ndarray:
+        """Return the plan's cost of each pair, in seconds of travel."""
+        plan = self._fleet.charging.plan
+        charging = plan.topping_up.union(plan.waiting)
+        extra_s = problem.free_in_s / (1.0 + travel_weight(load)) + [
+            TOPPING_UP_S * (robot.name in charging) for robot in problem.robots]
+        costs_s: np.ndarray = problem.able_s + extra_s[:, None]
+        return costs_s
 
-        Each wait takes a search, so it is found only once its pair has been chosen.
-        """
-        waits = self._view.waits
-        pairs: List[Tuple[int, int, str]] = problem.solve(self._strategy, costs_s, has_time)
-        if waits is None or not waits.are_known:
-            return pairs
-        known_s, left = np.full(costs_s.shape, inf), _WAITS_MAX
-        while left and has_time() and (new := [
-                pair for pair in pairs
-                if pair[0] < problem.idle_count and known_s[pair[:2]] == inf][:left]):
-            left -= len(new)
-            for row, column, order_id in new:
-                known_s[row, column] = waits.delay(problem.robots[row].name,
-                                                   self._view.state.live[order_id]).wait_s
-            pairs = problem.solve(self._strategy, costs_s + _assumed_waits_s(
-                known_s, problem.idle_count, is_final=not left), has_time)
-        return pairs
+    def _signed(self, why: str) -> str:
+        plugin = self._view.config.allocator
+        return OrderReason.BY_PLUGIN(plugin=plugin, why=why) if self._is_by_plugin else why
 
-    def why_waits(self, order_id: str) -> str:
-        """Return why an order did not get an idle robot that could do it, '' if unknown."""
-        return self._ahead.why(order_id) or (
-            OrderReason.PLUGIN_DECLINED(plugin=self._view.config.allocator)
-            if self._is_by_plugin else '')
+    def _explain(self, problem: Problem, pairs: Pairs) -> None:
+        self._whys, nearest = {}, problem.able_s[:problem.idle_count].argmin(axis=0)
+        for row, column, order_id in pairs:
+            if row >= problem.idle_count:
+                robot, rival = problem.robots[row], nearest[column]
+                rival_s = problem.able_s[rival, column]
+                after = self._view.state.robots[robot.name].order_id
+                self._whys[order_id] = after and why_planned(
+                    robot.name, after, robot.free_in_s, problem.times_s[row, column],
+                    (problem.robots[rival].name, rival_s) if rival_s < inf else None)
 
-
-def _assumed_waits_s(known_s: np.ndarray, idle: int, is_final: bool) -> np.ndarray:
-    """
-    Return the wait of each pair, given some; the others are inf in `known_s`.
-
-    An order is assumed to hold up every idle robot at least as much as the best one so far.
-    Once no search is left, the same goes for a robot's other orders. Otherwise a pair would win
-    just because its wait is unknown.
-    """
-    of_orders_s, of_robots_s = (np.nan_to_num(known_s.min(axis=axis, keepdims=True), posinf=0.0)
-                                for axis in (0, 1))
-    waits_s = np.where(known_s < inf, known_s, np.maximum(of_orders_s, is_final * of_robots_s))
-    waits_s[idle:] = 0.0
-    return waits_s
+    def why_waits(self, order_id: str) -> Optional[str]:
+        """Return why an order did not get an idle robot that could do it."""
+        if why := self._whys.get(order_id):
+            return why
+        plugin = self._view.config.allocator
+        return OrderReason.PLUGIN_DECLINED(plugin=plugin) if self._is_by_plugin else None

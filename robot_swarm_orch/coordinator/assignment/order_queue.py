@@ -6,8 +6,9 @@ The waiting orders: ready for a robot, held for a place, not due yet, or set asi
 The queue follows the log, so that a round reads only the records of the orders that it gives out.
 """
 
-from typing import Collection, Dict, Iterable, List, Optional, Set
+from typing import Collection, Dict, Iterable, List, Optional, Sequence, Set
 
+import numpy as np
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
@@ -111,6 +112,13 @@ class OrderQueue:
         return self.backlog.level_s(
             order.order_id, self._view.now_ms, self._view.parts.ros_time(),
             self.later.since_ms(order), self.urgencies.of(order))
+
+    def terms(self, orders: Sequence[OrderRecord]) -> np.ndarray:
+        """Return the three rows of `Backlog.terms` for orders that wait or have a robot."""
+        return self.backlog.terms(
+            [order.order_id for order in orders], self._view.now_ms, self._view.parts.ros_time(),
+            {order.order_id: (self.later.since_ms(order), *self.urgencies.of(order))
+             for order in orders if order.order_id not in self.backlog})
 
     def note_starts(self, order_ids: Iterable[str]) -> None:
         """Take in the orders that get a robot in this round."""

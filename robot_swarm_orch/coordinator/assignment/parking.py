@@ -137,7 +137,7 @@ def _costs(view, name, places, goal, load):
     there_s = view.timed_routes(name).from_node(view.node(name))[nodes]
     if goal is None:
         return there_s.tolist()
-    on_s, = view.parts.travel.to_each([goal], nodes, np.zeros(len(nodes)))
+    on_s = view.parts.travel.routes.to(goal)[nodes]
     weight = _THERE + _THERE_WHEN_BUSY * np.interp(load, (0.6, 0.85), (0.0, 1.0))
     return (on_s + weight * there_s).tolist()
 

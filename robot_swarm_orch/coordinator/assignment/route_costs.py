@@ -13,6 +13,7 @@ from typing import FrozenSet, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.routing.planning import Planner, stop_cost_s, turn_time_s
+from robot_swarm_orch.types import Nodes
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import dijkstra
@@ -22,6 +23,7 @@ Delays = Mapping[Tuple[int, int], float]  # the expected wait for an obstacle on
 
 _TABLES = 256
 _ARCS_PER_DECISION = 10_000  # about two milliseconds of searching
+_ARCS_PER_MATRIX, _ARCS_PER_START = 60_000, 150  # a large fleet's rounds are further apart
 _NO_TIME_S = 1e-9            # a sparse matrix cannot hold a cost of zero
 
 
@@ -46,14 +48,15 @@ class RouteCosts:
     """
 
     def __init__(self, planner: Planner, closed: Lanes = frozenset(),
-                 budget: Optional[Budget] = None, delays: Delays = {}):
-        """Use a planner's site and robot; no route takes a closed lane."""
+                 budget: Optional[Budget] = None, delays: Delays = {}, memory_bytes: int = 0):
+        """Use a planner's site and robot; no route takes a closed lane. Keep what memory fits."""
         self._planner, self._closed, self.graph = planner, closed, planner.graph
         self._delays = delays
         self.budget = budget or Budget(planner.graph.count)
         self._departure = planner.graph.count
         self._arrival = self._departure + planner.site.node_count
-        self._tables: BoundedDict[Tuple[bool, Tuple[int, ...]], np.ndarray] = BoundedDict(_TABLES)
+        self._tables: BoundedDict[Tuple[bool, Nodes], np.ndarray] = BoundedDict(
+            max(_TABLES, memory_bytes // (8 * planner.site.node_count)))
 
     def to(self, *goals: int) -> np.ndarray:
         """Return the time from each node to the nearest of some goals."""
@@ -81,6 +84,53 @@ class RouteCosts:
                 return None
             self.budget.left -= 1
         return self.to(*goals)
+
+    def known_to(self, goals: Nodes) -> Optional[np.ndarray]:
+        """Return the same as `to`, if that needs no search."""
+        return self.to(*goals) if (True, goals) in self._tables else None
+
+    def known_from(self, start: int) -> Optional[np.ndarray]:
+        """Return the same as `from_node`, if that needs no search."""
+        return self.from_node(start) if (False, (start,)) in self._tables else None
+
+    def searches_for(self, robots: int) -> int:
+        """Return how many searches an allocation may make, besides the decision's budget."""
+        return max(2, max(_ARCS_PER_MATRIX, _ARCS_PER_START * robots) // self.graph.count)
+
+    def between(self, starts: Sequence[int], goals: Sequence[Nodes]) -> np.ndarray:
+        """
+        Return the time from each start (row) to the nearest node of each goal (column).
+
+        It searches from the goals or from the starts, whichever needs less. A start gets all its
+        times or none: its row is inf until a later call has had the searches for it.
+        """
+        left, tables = self.searches_for(len(starts)), self._tables
+        new_goals = [goal for goal in dict.fromkeys(goals) if (True, goal) not in tables]
+        new_starts = {start for start in starts if (False, (start,)) not in tables}
+        if len(new_goals) <= len(new_starts) and len(set(goals)) <= tables.most // 2:
+            for goal in new_goals[:left]:
+                self.to(*goal)
+            new_goals, left = new_goals[left:], 0
+        if not new_goals:
+            return self.by_goals(starts, goals)
+        times_s = np.full((len(starts), len(goals)), inf)
+        nodes = np.array([node for goal in goals for node in goal])
+        first = np.cumsum([0, *map(len, goals[:-1])])
+        for row, start in enumerate(starts):
+            if self.known_from(start) is None:
+                if not left:
+                    continue
+                left -= 1
+            times_s[row] = np.minimum.reduceat(self.from_node(start)[nodes], first)
+        return times_s
+
+    def by_goals(self, starts: Sequence[int], goals: Sequence[Nodes]) -> np.ndarray:
+        """Return the same without a search; a goal that needs one is inf from everywhere."""
+        times_s, nodes = np.full((len(goals), len(starts)), inf), np.array(starts, dtype=int)
+        for column, goal in enumerate(goals if starts else ()):
+            if (table := self.known_to(goal)) is not None:
+                times_s[column] = table[nodes]
+        return times_s.T
 
     def at_most_s(self, start: int, goal: int) -> float:
         """Return an upper bound that needs no search: the time by way of a central node."""

@@ -4,29 +4,25 @@
 Predicts when robots pass the single lanes, so that an order starts only when its way is clear.
 
 A robot that meets another one head-on has to wait on the lanes or back out, and both lose time.
-So its order stays unassigned for as long as such a meeting is predicted, or while a busy robot
-would get to the first place sooner. Nothing is reserved: each decision predicts anew, and traffic
-control handles the meetings that happen all the same. While a traffic schedule is in force, a long
-wait that it expects takes the place of a meeting. Only a spare robot is held back then.
+So its order stays unassigned for as long as such a meeting is predicted. Nothing is reserved: each
+decision predicts anew, and traffic control handles the meetings that happen all the same. While a
+traffic schedule is in force, a long wait that it expects takes the place of a meeting. Only a
+spare robot is held back then.
 
 Only orders that still advance hold back others. A meeting counts only with one that is about as
-urgent or more, and there are finitely many of those. Waiting for a busy robot does not depend on
-urgency, since it is not expected to delay the order.
+urgent or more, and there are finitely many of those.
 """
 
 from typing import Callable, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
-from robot_swarm_orch.coordinator.assignment.arrivals import (
-    stops_of, TO_SPARE_TRAFFIC, Visit, visits)
+from robot_swarm_orch.coordinator.assignment.arrivals import stops_of, Visit, visits
 from robot_swarm_orch.coordinator.assignment.availability import Availability, Waits
 from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.routing.schedule.errands import Stop
 from robot_swarm_orch.routing.schedule.estimates import Delay
-from robot_swarm_orch.types import OrderKind
 
 _Passage = Dict[Tuple[int, int], Tuple[float, float]]
 """When a robot enters and leaves each lane of one single lane, in driving order [s from now]."""
@@ -45,11 +41,10 @@ _ORDERS_MAX = 32
 
 
 class _Trip(NamedTuple):
-    """A way along some stops; first_s: arrival at the first, last: the visit to the last."""
+    """A way along some stops; last: the visit to the last."""
 
     stops: Sequence[Stop]
     passages: List[_Passage]
-    first_s: float
     last: Visit
 
     @property
@@ -77,7 +72,6 @@ class TripSchedule:
         self._view, self._parts, self._state = view, view.parts, view.state
         self._lanes, self._rules, self._urgency_s = view.parts.units.single_lanes, rules, urgency_s
         self._known: Optional[Dict[str, Tuple[OrderRecord, _Trip]]] = None
-        self._next: Dict[str, _Trip] = {}  # robot -> the last waiting order that is left to it
         self.reasons: Dict[str, str] = {}
         self._waiting = len(view.state.waiting)  # less those that get a robot in this round
         self.has_queue = False  # whether orders wait for their turn at a dead end
@@ -92,13 +86,9 @@ class TripSchedule:
         is_long = delay.wait_s > max(_WAIT_S, _WAIT_SHARE * own.last.leave_s)
         floor_s = self._urgency_s(order) - self._parts.travel.routes.longest_s
         for name, (other, trip) in self._under_way().items():
-            may_yield = self._urgency_s(other) >= floor_s
-            if self._comes_sooner(name, order, own._replace(
-                    first_s=own.first_s + may_yield * delay.wait_s)):
-                why = OrderReason.BUSY_IS_SOONER(robot=name, order=other.order_id)
-            elif not may_yield:
+            if self._urgency_s(other) < floor_s:
                 continue
-            elif is_long and self._state.keeper.numbers[name] in delay.behind:
+            if is_long and self._state.keeper.numbers[name] in delay.behind:
                 why = OrderReason.LONG_WAIT(robot=robot, other=name, order=other.order_id)
             elif not waits and own.meets(trip):
                 why = OrderReason.HEAD_ON(robot=robot, other=name, order=other.order_id)
@@ -157,34 +147,17 @@ class TripSchedule:
                     self._known[order.robot] = order, trip
         return self._known
 
-    def _comes_sooner(self, robot: str, order: OrderRecord, rival: _Trip) -> bool:
-        """Return whether a busy robot could start an order no later; if so, leave it to that."""
-        (current, trip), view = self._under_way()[robot], self._view
-        if (view.is_scheduled and not view.config.look_ahead_s
-                or current.leg + 1 < leg_count(current)
-                or current.leg_kind not in (OrderKind.MOVE, OrderKind.GO)):
-            return False
-        last, use = self._next.get(robot, trip).last, view.consumption(robot)
-        following = self._trip(robot, rival.stops, last)
-        if (following is None or following.first_s >= TO_SPARE_TRAFFIC.limit_s(rival.first_s)
-                or view.battery(robot) - last.leave_s * use.drive < view.config.charge_below
-                or not self._rules.could_do(robot, order, following.first_s / use.pace)):
-            return False
-        self._next[robot] = following
-        return True
-
     def _trip_for(self, robot: str, order: OrderRecord) -> Optional[_Trip]:
         """Return the trip of a robot for the rest of an order's leg."""
         is_too_many = len(self._state.engaged) > _ORDERS_MAX
         return None if is_too_many else self._trip(robot, stops_of(self._view, order))
 
-    def _trip(self, robot: str, stops: Sequence[Stop], after: Optional[Visit] = None,
-              leaves: bool = True) -> Optional[_Trip]:
+    def _trip(self, robot: str, stops: Sequence[Stop], leaves: bool = True) -> Optional[_Trip]:
         """Return a trip, None if unknown; leaves: whether it drives out of a final dead end."""
         if not stops:
             return None
         way_out = self._lanes.dead_ends.get(stops[-1].node, ())[:1] if leaves else ()
-        ahead = visits(self._view, robot, (*stops, *map(Stop, way_out)), after)
+        ahead = visits(self._view, robot, (*stops, *map(Stop, way_out)))
         if ahead is None:
             return None
         routes, pace = self._view.routes(robot), self._view.consumption(robot).pace
@@ -195,4 +168,4 @@ class TripSchedule:
                 times_s = [start.arrive_s if one == start.node
                            else end.arrive_s - pace * left_s.item(one) for one in lane]
                 passages.append(dict(zip(zip(lane, lane[1:]), zip(times_s, times_s[1:]))))
-        return _Trip(stops, passages, ahead[1].arrive_s, ahead[len(stops)])
+        return _Trip(stops, passages, ahead[len(stops)])

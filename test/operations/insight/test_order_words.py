@@ -195,8 +195,8 @@ class Line:
     def admit(self, goals):
         return set(goals)
 
-    def to_each(self, goals, nodes, yaws):
-        return np.abs(np.array(goals)[:, None] - nodes).astype(float)
+    def to_goals(self, robots, goals):
+        return np.abs(np.array([[one.node] for one in robots]) - np.ravel(goals)).astype(float)
 
 
 def whys(goals, **nodes):

@@ -8,7 +8,6 @@ Without that, robots would leave their chargers at `charge_enough` and the order
 
 from typing import Dict, Sequence
 
-import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
@@ -32,14 +31,13 @@ def charge_targets(forecast: Forecast, lanes: Sequence[Lane],
         if not able or lane.goal < 0 or any(
                 robot.lasts(travel.routes.longest_s, lane) for robot in able):
             continue
-        plain_s = travel.to_each([lane.goal], np.array([robot.node for robot in able]),
-                                 np.array([robot.yaw_rad for robot in able])).T
-        ways_s = travel.for_battery(view.on_open_lanes(able, [(lane.goal,)], plain_s)[:, 0])
-        if any(robot.lasts(way_s, lane) for robot, way_s in zip(able, ways_s)):
-            continue
         to_goal_s = travel.routes.within_budget(lane.goal)
         if to_goal_s is None:
             break
+        plain_s = to_goal_s[[robot.node for robot in able], None]
+        ways_s = view.on_open_lanes(able, [(lane.goal,)], plain_s)[:, 0]
+        if any(robot.lasts(way_s, lane) for robot, way_s in zip(able, ways_s)):
+            continue
         from_charger_s = float(to_goal_s[list(forecast.node_at.values())].min())
         for robot, way_s in sorted(zip(able, ways_s), reverse=True, key=lambda pair: (
                 view.state.robots[pair[0].name].parking in forecast.node_at,

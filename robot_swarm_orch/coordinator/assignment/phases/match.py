@@ -3,23 +3,26 @@
 """
 Gives waiting orders to robots.
 
-The allocator pairs idle robots with orders (`matching.py`). Each pair is then checked, since its
-order may have to wait for a place, a dead end, traffic or its appointment. The robots of such
-orders are offered others. Last, urgent orders that are left take the robots of less urgent ones.
+The plans (`plan/`), or another allocator (`matching.py`), pair idle robots with orders. Each pair
+is then checked, since its order may have to wait for a place, a dead end, traffic or its
+appointment. The robots of such orders are offered others.
+Last, urgent orders that are left take the robots of less urgent ones.
 """
 
 from functools import cache
 from math import inf
-from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set, Tuple
+from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set, Tuple, Union
 
+from robot_swarm_orch.config import PLAN
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import NO_QUEUES, Queues
 from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
-from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
+from robot_swarm_orch.coordinator.assignment.plan.busy_robots import BusyRobots
+from robot_swarm_orch.coordinator.assignment.plan.planner import Planner
 from robot_swarm_orch.coordinator.assignment.preemption import own_priority, takeovers
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
@@ -212,18 +215,20 @@ class Match(Phase):
         """Start without predictions and plans."""
         super().__init__(fleet)
         self._busy = BusyRobots(fleet.forecast, fleet.rules)
-        self._matching = Matching(fleet.view, fleet.queue.backlog, self._busy, fleet.plugins)
+        self._allocator: Union[Planner, Matching] = (
+            Planner if fleet.view.config.allocator == PLAN else Matching)(fleet, self._busy)
 
     def why_waits(self, order_id: str) -> Optional[str]:
         """Return for which busy robot an order is planned, or that a plugin has declined it."""
-        return self._matching.why_waits(order_id) or None
+        return self._allocator.why_waits(order_id)
 
     def propose(self, round_: Round) -> Proposals:
         """Return the events that start, hold and preempt orders."""
         round_.charge_targets = {}
-        proposals = self._match(round_) if len(self.fleet.queue.backlog) else []
-        self._busy.keep_fresh()
-        return proposals
+        if len(self.fleet.queue.backlog) or self.state.engaged and round_.idle:
+            self._busy.keep_fresh()
+            return self._match(round_)
+        return []
 
     def _match(self, round_: Round) -> Proposals:
         fleet, queue, available = self.fleet, self.fleet.queue, self.available(round_)
@@ -231,12 +236,16 @@ class Match(Phase):
         proposals = offers.check_held()
         held = set(offers.asked)
         fleet.starts.dead_ends.count(queue.urgency_s, fleet.charging.plan.first)
-        bidders = self._bidders(available)
-        queues = offers.queues() if round_.unclaimed or bidders else NO_QUEUES
+        bidders = self._bidders(available) if len(queue.backlog) else []
+        free = [robot for robot in round_.unclaimed if not fleet.rules.why_no_order(robot.name)]
+        is_due = self._allocator.is_due(free) or bool(offers.unheld)
+        queues = offers.queues() if round_.unclaimed or bidders or is_due else NO_QUEUES
         if bidders and not fleet.bids.unsent:
             fleet.bids.unsent = fleet.bids.call(self.view.now_s, bidders, queues.urgent_goals())
-        free = [robot for robot in round_.unclaimed if not fleet.rules.why_no_order(robot.name)]
-        self._allocate(round_, offers, list(map(fleet.rules.for_orders, free)), queues)
+        if is_due:
+            proposals += self._allocate(round_, offers, list(map(fleet.rules.for_orders, free)),
+                                        queues)
+        available = [name for name in available if name not in round_.claims.robots]
         round_.trips.has_queue = fleet.starts.dead_ends.is_any_full and any(
             map(queue.why_crowded, queue.top(_DEMANDING, held.union(offers.whys))))
         if self.view.config.preempt_priority_gap:
@@ -247,23 +256,27 @@ class Match(Phase):
                     offers.hold_if_unusable(one)
         proposals += _outcome(self, round_, offers)
         round_.charge_targets = self._charge_targets(
-            round_, queues, [robot for robot in free if robot.name not in offers.given])
+            round_, queues, [robot for robot in free if robot.name not in round_.claims.robots])
         return proposals
 
     def _allocate(self, round_: Round, offers: _Offers, robots: Sequence[Candidate],
-                  queues: Queues) -> None:
-        fleet, plan = self.fleet, self.fleet.charging.plan
-        has_time = fleet.time.allocation_box()
+                  queues: Queues) -> Proposals:
+        """Offer orders to idle robots; return the events that move running orders to them."""
+        fleet, claims, has_time = self.fleet, round_.claims, self.fleet.time.allocation_box()
+        proposals: Proposals = []
         for offers_left in reversed(range(_OFFERS)):
-            pairs = self._matching.match(robots, queues, plan.topping_up.union(plan.waiting),
-                                         round_.load, has_time)
-            for order in fleet.time.within(fleet.queue.oldest_first(self._matching.planned)):
+            matches = self._allocator.match(robots, queues, round_, has_time)
+            for order, robot, why in matches.moves:
+                if not fleet.places.why_cut_off(order, robot):
+                    claims.orders.add(order.order_id)
+                    proposals += self.transfer(round_, order, why, robot)
+            for order in fleet.time.within(fleet.queue.oldest_first(matches.awaited)):
                 offers.hold_if_unusable(order)
-            if not offers.accept(pairs, is_last=not offers_left):
-                return
-            robots = [robot for robot in robots
-                      if robot.name not in offers.given and robot.name not in round_.claims.early]
-            queues = offers.queues()
+            if not offers.accept(matches.starts, is_last=not offers_left):
+                break
+            busy = {*offers.given, *claims.early, *claims.robots}
+            robots, queues = [robot for robot in robots if robot.name not in busy], offers.queues()
+        return proposals
 
     def _bidders(self, idle: Collection[str]) -> List[str]:
         """Return the robots to ask for bids now: those that are idle, or at their last drop."""

@@ -23,6 +23,7 @@ from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.containment import WorkingOn
+from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.util.weak_methods import weakly
 
@@ -103,6 +104,12 @@ class Phase(ABC):
         round_.claims.robots[robot] = order.order_id
         with WorkingOn(order):
             return self.fleet.starts.begin(robot, order, why, drop)
+
+    def transfer(self, round_: Round, order: OrderRecord, why: str,
+                 robot: Optional[str] = None) -> Proposals:
+        """Release a running order, and give it to another robot if there is one."""
+        return [events.OrderReleased(order.order_id, order.robot, why),
+                *(self.assign(round_, robot, order, why, order.target) if robot else ())]
 
     def available(self, round_: Round) -> List[str]:
         """Return the names of the idle robots that may still get an order."""

@@ -1,14 +1,14 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The phases that move an order to another robot before its load has been touched."""
+"""Takes an order from a robot that cannot go on, before its load has been touched."""
 
 from math import inf
-from typing import Dict, Iterator, List, Optional, Sequence, Set, Tuple
+from typing import Dict, Optional, Sequence, Set, Tuple
 
-from robot_swarm_orch.coordinator.assignment.arrivals import arrival_s, TO_TAKE_OVER
+from robot_swarm_orch.coordinator.assignment.arrivals import arrival_s
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.stays import DRIVING, places_left
-from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import Bar, BY_ALARM, OrderReason
@@ -21,37 +21,10 @@ _TRY_AGAIN_S = 120.0     # a robot that gave an order up may get it again after 
 # Paused and manual robots keep their orders.
 _OUT_OF_SERVICE = (Bar.STOPPED, Bar.NOT_READY, Bar.ALARM)
 _BY_OPERATOR = (OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF, *BY_ALARM)
-
-_WAIT_MAX_S = 4.0
-"""A spare robot that would wait longer is in the same jam, where estimates are unreliable [s]."""
-
-_ORDERS_MAX, _PAIRS_MAX = 32, 256
-"""Limits of the orders, and of the pairs of order and robot, that a round compares."""
+_ORDERS_MAX = 32  # waiting orders that are looked at as other work
 
 
-class _Transfer(Phase):
-    """A phase that takes orders from their robots, and runs only now and then."""
-
-    _due_s = -inf
-
-    def _soonest(self, round_: Round, order: OrderRecord, idle: Set[str],
-                 limit_s: float = inf) -> Tuple[float, Optional[str]]:
-        """Return how soon an unclaimed robot that can do an order gets to it, and which one."""
-        goals = [self.view.site.places[place].node for place in places_left(order)[:1]]
-        times = sorted((arrival_s(self.view, name, goals[0]) if goals else 0.0, name)
-                       for name in sorted(idle.difference(round_.claims.robots)))
-        return next(((time_s, name) for time_s, name in times
-                     if time_s <= limit_s and self.fleet.rules.way_s(name, order) is not None
-                     and not self.fleet.places.why_cut_off(order, name)), (inf, None))
-
-    def _transfer(self, round_: Round, order: OrderRecord, why: str,
-                  robot: Optional[str] = None) -> Proposals:
-        """Release an order, and give it to another robot if there is one."""
-        return [events.OrderReleased(order.order_id, order.robot, why),
-                *(self.assign(round_, robot, order, why, order.target) if robot else ())]
-
-
-class Reassign(_Transfer):
+class Reassign(Phase):
     """
     Takes an order from a robot that has no route, or is out of service.
 
@@ -65,6 +38,7 @@ class Reassign(_Transfer):
     def __init__(self, fleet: Fleet):
         """Start with all robots able to go on."""
         super().__init__(fleet)
+        self._due_s = -inf
         self._since_s: Dict[Tuple[str, str], float] = {}  # by order id and robot
         self._gave_up_s: Dict[Tuple[str, str], float] = {}
 
@@ -88,7 +62,7 @@ class Reassign(_Transfer):
         view, robot, key = self.view, order.robot, (order.order_id, order.robot)
         broken = order.state == State.AT_PICK and view.out_of_order.get(order.place('pick'))
         if broken and self._has_other_work(robot, idle):
-            return self._transfer(round_, order, broken)
+            return self.transfer(round_, order, broken)
         cut_off = view.is_working(robot) and order.state in DRIVING and (
             self.fleet.places.why_cut_off(order, robot))
         why = self._why_unable(order) or cut_off
@@ -98,14 +72,22 @@ class Reassign(_Transfer):
         is_in_vain = cut_off and self._drives_on(order)
         if waited_s < _NO_ROUTE_S and view.is_working(robot) and not is_in_vain:
             return []
-        _, other = self._soonest(round_, order, {
+        other = self._soonest(round_, order, {
             name for name in idle if (order.order_id, name) not in self._gave_up_s})
         if other or is_in_vain or cut_off and (
                 waited_s >= _OUTAGE_S or self._is_by_operator(cut_off)
                 or self._has_other_work(robot, idle)):
             self._gave_up_s[key] = view.now_s
-            return self._transfer(round_, order, why, other)
+            return self.transfer(round_, order, why, other)
         return []
+
+    def _soonest(self, round_: Round, order: OrderRecord, idle: Set[str]) -> Optional[str]:
+        """Return the unclaimed robot that can do an order, and gets to it soonest."""
+        goals = [self.view.site.places[place].node for place in places_left(order)[:1]]
+        times = sorted((arrival_s(self.view, name, goals[0]) if goals else 0.0, name)
+                       for name in sorted(idle.difference(round_.claims.robots)))
+        return next((name for _, name in times if self.fleet.rules.way_s(name, order) is not None
+                     and not self.fleet.places.why_cut_off(order, name)), None)
 
     def _is_by_operator(self, cut_off: str) -> bool:
         keeper = self.state.keeper
@@ -137,66 +119,3 @@ class Reassign(_Transfer):
         return any(way_s(robot, order) is not None and not fleet.places.why_not(order)
                    and all(way_s(other, order) is None for other in idle)
                    for order in fleet.queue.top(_ORDERS_MAX, fleet.queue.held))
-
-
-class Improve(_Transfer):
-    """
-    Moves an order to a spare robot that gets to its first place much sooner.
-
-    An order moves at most once in this way, so it cannot starve. A rescue stays, or the robot that
-    has just failed would take its load back once it is switched on. A plugin's choices stay too.
-    """
-
-    _PERIOD_S = 1.0  # while no further robot becomes spare
-
-    def __init__(self, fleet: Fleet):
-        """Start without moved orders."""
-        super().__init__(fleet)
-        self._moved: Set[str] = set()
-        self._spare: Set[str] = set()
-        self._unchecked: List[str] = []  # ids of the orders that have yet to be compared
-
-    def propose(self, round_: Round) -> Proposals:
-        """Return the events that move orders to robots that the match phase has left idle."""
-        view, engaged = self.view, self.state.engaged
-        if (self.fleet.plugins.has('allocator') or not view.config.look_ahead_s or not engaged
-                or self.fleet.time.is_overdue):
-            return []
-        known, self._spare = self._spare, {*self.available(round_)} - round_.claims.early.keys()
-        if not self._spare or not view.may_interrupt or len(engaged) > _ORDERS_MAX:
-            return []
-        if not self._unchecked and (view.now_s >= self._due_s or not known >= self._spare):
-            self._due_s = view.now_s + self._PERIOD_S
-            self._moved.intersection_update(self.state.live)
-            self._unchecked = sorted(engaged - self._moved)
-        return self.each(self._approaching(round_), lambda order: self._check(round_, order))
-
-    def _approaching(self, round_: Round) -> Iterator[OrderRecord]:
-        """Yield unchecked orders whose robots drive to a first place that is the same for all."""
-        most = max(1, _PAIRS_MAX // len(self._spare))
-        while self._unchecked and most:
-            order = self.state.live.get(self._unchecked.pop(0))
-            if (order is not None and order.order_id not in round_.claims.orders
-                    and order.state in (State.TO_PICK, State.GOING)
-                    and order.leg_kind in (OrderKind.MOVE, OrderKind.GO)
-                    and not (order.leg or order.only_robot or order.appointment_s or order.held_ms
-                             or order.place_groups or order.is_rescue)
-                    and places_left(order) and self.view.gets_on(order.robot)):
-                most -= 1
-                yield order
-
-    def _check(self, round_: Round, order: OrderRecord) -> Proposals:
-        view, goal = self.view, self.view.site.places[places_left(order)[0]].node
-        waits = view.waits if view.is_scheduled else None
-        left_s = max(arrival_s(view, order.robot, goal),
-                     waits.arrives_in_s(order.robot, goal) if waits else 0.0)
-        limit_s = TO_TAKE_OVER.limit_s(left_s)
-        if not 0.0 < limit_s < inf:
-            return []
-        time_s, name = self._soonest(round_, order, self._spare, limit_s)
-        wait_s = waits.delay_to(name, goal).wait_s if name and waits else 0.0
-        if time_s + wait_s >= limit_s or wait_s > _WAIT_MAX_S:
-            return []
-        self._moved.add(order.order_id)
-        return self._transfer(round_, order, OrderReason.IDLE_IS_SOONER(
-            robot=name, away_s=time_s + wait_s, other=order.robot, other_s=left_s), name)

@@ -82,7 +82,7 @@ class _Orders:
 def _allocations_s(fleet: Fleet, rng: Random) -> List[float]:
     view, backlog, times_s = fleet.view, fleet.queue.backlog, []
     for lane in backlog.look(view.now_ms, 0.0).lanes:
-        view.parts.travel.admit(lane.goals(backlog.pick_nodes)[:1])
+        view.parts.travel.routes.to(*lane.goals(backlog.pick_nodes))
     for _ in range(RUNS):
         robots = [fleet.rules.candidate(name)._replace(node=rng.choice(view.site.points))
                   for name in view.state.robots]

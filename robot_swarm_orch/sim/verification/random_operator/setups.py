@@ -27,7 +27,8 @@ _REPLICATED_SHARE, _REPLICATED_S = 0.04, 20
 _DIGGING_SHARE = 0.6   # of seeds with storage
 _OPTIONAL_SHARE = 0.2  # of seeds that have any one optional section or setting
 _COORDINATOR = {
-    'allocator': ('auction', 'greedy'), 'bid_period_s': (0,), 'drop_wait_s': (0, 5, 15),
+    'allocator': ('auction', 'greedy', 'hungarian'), 'bid_period_s': (0,),
+    'drop_wait_s': (0, 5, 15),
     'inspect_places_max': (1, 2), 'look_ahead_s': (0,), 'order_memory_s': (5, 30),
     'park_after_s': (0, 20), 'park_near_demand': (False,), 'preempt_priority_gap': (0, 1),
     'queue_bound': (6, 12), 'schedule_robots_max': (0,), 'snapshot_entries': (10, 50)}

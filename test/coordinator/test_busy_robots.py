@@ -2,17 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Busy robots compete for waiting orders, and idle robots top up their batteries."""
 
-from types import SimpleNamespace
-
-import numpy as np
 import pytest
-from robot_swarm_orch.coordinator.assignment.allocation import Candidate
-from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
-from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
-from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead, WAIT_WEIGHT
-from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.assignment.plan.busy_robots import BusyRobots
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
-from robot_swarm_orch.types import OrderKind
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -59,62 +51,27 @@ def test_a_robot_that_finishes_nearby_gets_the_order_and_is_sooner():
     assert ahead.ended_s < idle_only.ended_s
 
 
-def test_a_robot_far_from_its_end_is_predicted_seldom_and_still_in_time(monkeypatch):
-    predict, left_s = BusyRobots._rest_of, []
+def test_a_robot_far_from_its_end_is_predicted_seldom(monkeypatch):
+    predict, times_s = BusyRobots._predict, []
 
     def spy(robots, order):
-        found = predict(robots, order)
-        left_s.extend([found[0]] * (order.order_id == 'first'))
-        return found
-    monkeypatch.setattr(BusyRobots, '_rest_of', spy)
-    monkeypatch.setattr(BusyRobots, 'keep_fresh', lambda robots: robots._renew(20))  # as if large
-    second_of(coordinator={'look_ahead_s': 5.0})
-    assert sum(one > 7.0 for one in left_s) <= 6 and min(left_s) < 5.0 < 15.0 < max(left_s)
+        times_s.extend([robots._view.now_s] * (order.order_id == 'first'))
+        predict(robots, order)
+    monkeypatch.setattr(BusyRobots, '_predict', spy)
+    second_of()
+    assert 3 < len(times_s) < times_s[-1] - times_s[0] + 5
+
+
+@pytest.mark.parametrize('allocator', ['plan', 'hungarian', 'auction', 'greedy'])
+def test_every_allocator_leaves_an_order_to_a_busy_robot_that_is_sooner(allocator):
+    second = second_of(13, coordinator={'allocator': allocator})
+    assert 'is planned for near, which finishes order first in' in second.why
 
 
 def test_why_names_the_plan_and_then_the_assignment():
     assert 'is planned for near, which finishes order first in' in second_of(13).why
     assert 'the nearest idle robot, idle, was' in second_of(13).why
     assert 'planned while it did order first' in second_of(32).why
-
-
-def chosen(costs_s, now_s=0.0, ahead=None, must_begin_s=np.inf, load=1.0, **order):
-    """Return who is best for one order: `idle` is 20 s away, `busy` has (free in, travel) [s]."""
-    record = OrderRecord('o1', '', OrderKind.MOVE, 'a', 'b', '', **{
-        'priority': 100, 'deadline_s': 0.0, 'placed_ms': 0, **order})
-    backlog = Backlog(lambda _: Lane(1))
-    backlog.put(record, must_begin_s=must_begin_s)
-    state = SimpleNamespace(robots={'busy': SimpleNamespace(order_id='o0')})
-    ahead, times_s = ahead or LookAhead(state, backlog, 60.0), np.array([[20.0], [costs_s[1]]])
-    problem = SimpleNamespace(
-        robots=[Candidate('idle', 0, 0.0), Candidate('busy', 0, 0.0, free_in_s=costs_s[0])],
-        lanes=[Lane(1)], idle_count=1, able_s=times_s, times_s=times_s,
-        free_in_s=np.array([0.0, costs_s[0]]))
-    row = int(ahead.costs_s(now_s, 1000.0, problem, (), load).argmin())
-    ahead.revise(now_s, problem, [(row, 0, 'o1')])
-    return problem.robots[row].name, ahead
-
-
-@pytest.mark.parametrize('order', [
-    {'priority': 101}, {'deadline_s': 1500.0}, {'must_begin_s': 1000.0}])
-def test_a_pressing_order_gets_the_earliest_arrival(order):
-    assert chosen((30.0, 2.0))[0] == chosen((30.0, 2.0), deadline_s=9000.0)[0] == 'busy'
-    assert chosen((30.0, 2.0), **order)[0] == 'idle'
-    assert chosen((10.0, 2.0), **order)[0] == 'busy'
-
-
-def test_at_a_low_load_an_order_gets_the_earliest_arrival():
-    assert chosen((30.0, 2.0), load=0.9)[0] == 'busy'
-    assert chosen((30.0, 2.0), load=0.6)[0] == 'idle'
-    assert chosen((10.0, 2.0), load=0.6)[0] == 'busy'
-
-
-def test_a_plan_survives_small_changes_but_not_for_ever():
-    tie_s = 20.0 - 10.0 * WAIT_WEIGHT
-    _, ahead = chosen((10.0, tie_s - 0.5))
-    assert chosen((10.0, tie_s + 1.0))[0] == 'idle'
-    assert chosen((10.0, tie_s + 1.0), 119.0, ahead)[0] == 'busy'
-    assert chosen((1.0, 1.0), 121.0, ahead)[0] == 'idle'
 
 
 @pytest.mark.parametrize('event', [{'pause': 'near'}, {'kill': 'near'}, {'drain': 'near'}])

@@ -1,0 +1,120 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+A robot's plan, and the one cost that judges all plans.
+
+The cost counts each second until an order ends, each second by which it is late, and each second
+of empty travel, all weighted by the order's priority. Times are in seconds from now.
+"""
+
+from dataclasses import dataclass
+from math import inf
+from typing import Iterator, List, Sequence, Tuple
+
+LATE_WEIGHT = 7.5
+"""Seconds of waiting that a second of lateness is worth."""
+
+ANYWHERE = -1
+"""The `end` of a task that leaves its robot where it is."""
+
+
+@dataclass(frozen=True, eq=False, slots=True)
+class Task:
+    """Stops that one robot makes in a row; it carries nothing before and after them."""
+
+    order_id: str
+    column: int                 # its index in `Robot.first_s`
+    reach_s: Sequence[float]    # the driving time from each node to its first stop
+    drive_s: float              # from its first stop to its last
+    stay_s: float               # at all its stops
+    end: int                    # the node of its last stop
+    weight: float = 1.0         # the cost of a second until it ends
+    travel_weight: float = 0.0  # the cost of a second of empty travel to it
+    due_s: float = inf
+    is_begun: bool = False      # a robot is on its way, so nothing can come before it
+
+
+@dataclass(frozen=True, eq=False, slots=True)
+class Robot:
+    """A robot, as it will be when it is free."""
+
+    name: str
+    node: int
+    free_s: float
+    first_s: Sequence[float]  # its travel time to each task from there; inf if it cannot do it
+    pace: float = 1.0         # its travel time per second of driving time
+    works_s: float = inf      # how long it works from then on until it is low on charge
+    charge_s: float = 0.0     # how long it is away then
+    length_weight: float = 0.0  # the cost of its plan's squared length, which spreads the work
+
+
+Gap = Tuple[int, float, float, float]
+"""
+Where a task can be inserted: the node before it, when the robot leaves that, its travel time to
+the next task, and the weight of all the tasks that follow.
+"""
+
+
+class Plan:
+    """
+    The tasks of one robot in turn, with their `cost`; that is inf if it cannot do them.
+
+    gaps: one before each task, and one at the end. starts_s: when it sets out for each task.
+    """
+
+    __slots__ = ('robot', 'tasks', 'cost', 'gaps', 'starts_s')
+
+    def __init__(self, robot: Robot, tasks: Tuple[Task, ...]):
+        """Work out the times."""
+        self.robot, self.tasks, self.cost = robot, tasks, 0.0
+        self.gaps: List[Gap] = []
+        self.starts_s: List[float] = []
+        node, time_s, low_s = robot.node, robot.free_s, robot.free_s + robot.works_s
+        following = sum([task.weight for task in tasks])
+        for task in tasks:
+            empty_s = robot.first_s[task.column]
+            if self.gaps and empty_s < inf:
+                empty_s = inf if task.is_begun else robot.pace * task.reach_s[node]
+            self.gaps.append((node, time_s, empty_s, following))
+            if time_s > low_s:  # a stop to charge; the next one is beyond any plan
+                time_s, low_s = time_s + robot.charge_s, inf
+            self.starts_s.append(time_s)
+            time_s += empty_s + robot.pace * task.drive_s + task.stay_s
+            late_s = time_s - task.due_s if time_s > task.due_s else 0.0
+            self.cost += task.weight * (time_s + LATE_WEIGHT * late_s)
+            self.cost += task.travel_weight * empty_s
+            following -= task.weight
+            node = node if task.end == ANYWHERE else task.end
+        self.gaps.append((node, time_s, 0.0, 0.0))
+        self.cost = self.cost + robot.length_weight * time_s * time_s if time_s < inf else inf
+
+    def end_s(self, position: int) -> float:
+        """Return when the task at a position ends."""
+        return self.gaps[position + 1][1]
+
+    def with_task(self, task: Task, position: int) -> 'Plan':
+        """Return the plan with one more task."""
+        return Plan(self.robot, (*self.tasks[:position], task, *self.tasks[position:]))
+
+    def insertions(self, task: Task, below: float) -> Iterator[Tuple[float, int]]:
+        """
+        Yield (added cost, position) where a task may add less than a bound, without new plans.
+
+        Lateness and charging are left out; they only add to it.
+        """
+        robot, tasks = self.robot, self.tasks
+        empty_s, pace = robot.first_s[task.column], robot.pace
+        if empty_s == inf:
+            return
+        work_s = pace * task.drive_s + task.stay_s
+        for position, (node, time_s, before_s, following) in enumerate(self.gaps):
+            if position:
+                empty_s = pace * task.reach_s[node]
+            added = task.weight * (time_s + empty_s + work_s) + task.travel_weight * empty_s
+            if position < len(tasks):
+                after = tasks[position]
+                end = node if task.end == ANYWHERE else task.end
+                detour_s = pace * after.reach_s[end] - before_s
+                added += following * (empty_s + work_s + detour_s) + after.travel_weight * detour_s
+            if added < below:
+                yield added, position
