@@ -35,7 +35,7 @@ def checked(event: DestinationChanged, view: Availability,
     if not order.robot:
         return event
     place = destinations.destination_of(order)
-    if place in view.site.place_groups.get(drop, ()) and not view.state.slots.why_reserved(
+    if place in view.site.place_groups.get(drop, ()) and not groups.why_reserved(
             place, order.order_id):
         return replace(event, kept_place=place)
     return replace(event, unusable=_why_unusable(order, event, view, groups) or None)

@@ -3,6 +3,7 @@
 """GO, PARK and ACT orders that name a place group, and schedules that are paused."""
 
 import pytest
+from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -44,10 +45,29 @@ def test_the_nearest_robot_goes_to_the_nearest_place(order):
 
 
 @pytest.mark.tier('rotation')
-def test_a_place_serves_one_order_at_a_time():
+def test_orders_that_begin_together_spread_over_the_stations():
     found = visits([{'kind': 'go', 'drop': 'docks'}] * 3,
                    robots={'r1': {'at': 'p0'}, 'r2': {'at': 'p1'}})
     assert {reason for _, reason in found[:2]} == {'visit at S', 'visit at T'}
+
+
+def states_at_one_station(order, knows_binding=True):
+    """Return how two orders stand soon after both have named the group of one station."""
+    run = run_of([{**order, 'at_s': 1}] * 2, site={**SITE, 'place_groups': {'dock': ['S']}})
+    run.fleet.replicas['c1'].note_releases(
+        frozenset(), frozenset(), {'c1': True}, {'c1': True}, {'c1': knows_binding})
+    run.finish(True, until=lambda: run.fleet.now_s >= 4)
+    assert not run.fleet.judges.violations()
+    return sorted((one.state, one.place(step)) for step in ['pick' if 'pick' in order else 'drop']
+                  for one in run.fleet.replicas['c1'].state.live.values())
+
+
+@pytest.mark.parametrize('order, state', [
+    ({'kind': 'go', 'drop': 'dock'}, State.GOING),
+    ({'kind': 'move', 'pick': 'dock', 'drop': 'T'}, State.TO_PICK)], ids=['visit', 'pick'])
+def test_a_station_has_a_queue_once_all_coordinators_know_that(order, state):
+    assert states_at_one_station(order) == [(state, 'S')] * 2
+    assert states_at_one_station(order, False) == [(State.WAITING, ''), (state, 'S')]
 
 
 @pytest.mark.tier('commit')

@@ -179,6 +179,13 @@ def test_the_checker_finds_a_place_that_is_given_twice():
     assert checker.violations == ['x is given to b and c at once']
 
 
+def test_the_checker_lets_orders_queue_for_a_station():
+    checker = PlaceGroupChecker()
+    for status in told('a', 1, 'CARRYING', 'drop at x'), told('b', 2, 'CARRYING', 'drop at x'):
+        checker.feed(status, stations={'x'})
+    assert not checker.violations
+
+
 @pytest.mark.parametrize('second, words', [
     ('', 'took effect twice'), ('waits for confirmation 2 at b', 'without a confirmation')])
 def test_the_checker_finds_a_confirmation_that_ends_two_waits(second, words):

@@ -12,7 +12,7 @@ from itertools import islice
 from typing import Collection, Dict, Iterable, Iterator, List, Optional, Set, Tuple
 
 import numpy as np
-from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.availability import Availability, SWAP_S
 from robot_swarm_orch.coordinator.assignment.group_index import GroupIndex
 from robot_swarm_orch.coordinator.assignment.place_costs import Drop, PlaceCosts
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -31,11 +31,17 @@ class PlaceChoice:
         self._scarce: List[Tuple[List[str], Set[str]]] = []
 
     def ranked(self, order: OrderRecord, step: str, index: GroupIndex, mask: np.ndarray,
-               chosen: Collection[str] = ()) -> Iterator[str]:
-        """Yield the selected places for a step of a running order, the cheapest first."""
+               chosen: Collection[str] = (), joining: Iterable[str] = ()) -> Iterator[str]:
+        """
+        Yield the selected places for a step of a running order, the cheapest first.
+
+        joining: the station of each order that this decision has added to a queue.
+        """
         if np.count_nonzero(mask) < 2:
             return index.each(mask)
         costs_s = self._view.node_times_s(order.robot, index.nodes.compress(mask))
+        for station in joining:
+            costs_s[index.mask(station).compress(mask)] += SWAP_S + self._view.stays.stop_s
         if step == 'drop':
             costs_s += self._costs.of_drops(
                 index, mask, Drop(order.load_of_leg, order.order_id, chosen))

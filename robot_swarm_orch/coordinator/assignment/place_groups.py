@@ -7,6 +7,7 @@ A waiting order reserves nothing. It gets a robot only while the group has more 
 than orders under way have yet to choose, so that a load is seldom picked with nowhere to go. The
 pick place is chosen once the order has its robot, and the drop place once the load is picked: the
 cheapest one (`place_choice.py`). The fleet state checks and reserves it (`state/slots.py`).
+A station has a queue instead: any number of orders may choose it, and its cost counts them.
 A GO, PARK or ACT has the one step 'visit', whose place is chosen like that of a pick.
 """
 
@@ -25,7 +26,7 @@ from robot_swarm_orch.coordinator.state.load_rules import why_absent
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import OrderKind
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.workflow.place_groups import places_for
 
 Promises = Dict[Tuple[str, str], int]
@@ -59,6 +60,7 @@ class PlaceGroups:
         self._found: Dict[tuple, Tuple[str, ...]] = {}
         self._searches: Dict[tuple, Tuple[List[str], Iterator[str]]] = {}
         self._promises: Optional[Promises] = None
+        self._joining: Dict[str, str] = {}               # order id -> station, not in the log yet
         self._nodes: Dict[object, Tuple[int, ...]] = {}
         self._indexes: Dict[Tuple[str, OrderKind], GroupIndex] = {}
         self._coming: object = None                      # the site change that they are for
@@ -68,7 +70,15 @@ class PlaceGroups:
         state = self._state
         self._index, self._found, self._nodes = state.index, {}, {}
         self._tried = {key: places for key, places in self._tried.items() if key in state.live}
-        self._searches, self._promises = {}, None
+        self._searches, self._promises, self._joining = {}, None, {}
+
+    def has_queue(self, place: str) -> bool:
+        """Return whether several orders may choose a place; the state of 0.4.0 refuses that."""
+        return self._state.binds_sequences and self._site.places[place].kind == PlaceKind.STATION
+
+    def why_reserved(self, place: str, order_id: str = '') -> str:
+        """Return which other order has a place of a group to itself, '' if none."""
+        return '' if self.has_queue(place) else self._state.slots.why_reserved(place, order_id)
 
     def _promised(self, step: str, group: str) -> int:
         """Return how many orders under way have yet to choose a place of a group."""
@@ -92,9 +102,9 @@ class PlaceGroups:
             taken = (0 if has_own_slot else
                      self._promised(step, group) + promises.get((step, group), 0))
             most = min(taken + 1, len(self._state.robots)) + 2  # two may be its own
-            count = len(set(self._suitable(order, robot, step, most)) - set(_own(order)))
-            if count <= taken:
-                return self._why_none(order, robot, step, count > 0)
+            places = set(self._suitable(order, robot, step, most)) - set(_own(order))
+            if len(places) <= taken and not any(map(self.has_queue, places)):
+                return self._why_none(order, robot, step, bool(places))
         return ''
 
     def pick_nodes(self, pick: GroupPick) -> Tuple[int, ...]:
@@ -183,7 +193,7 @@ class PlaceGroups:
                 OrderReason.PLACE_TWICE(place=place)
                 if place in _own(order) and place != order.place(step)
                 else self.why_unusable(order, robot, step, place)
-                or ('' if self._state.slots.why_reserved(place, order.order_id) else
+                or ('' if self.why_reserved(place, order.order_id) else
                     self._why_claimed(step, place, order.order_id)
                     or OrderReason.PLACE_UNUSABLE(robot=robot or 'the fleet', place=place))
                 for place in places)
@@ -214,18 +224,19 @@ class PlaceGroups:
         def is_free(place: str) -> bool:
             return not (self._view.deep_lanes.is_buried(place, step)
                         or self.why_unusable(order, order.robot, step, place)
-                        or self._state.slots.why_reserved(place)
+                        or self.why_reserved(place)
                         or self._why_claimed(step, place, order.order_id))
 
         def is_left(place: str) -> bool:
-            return place not in chosen and is_free(place) and not (
+            return (place not in chosen or self.has_queue(place)) and is_free(place) and not (
                 step == 'drop' and self.choice.why_needed(order.order_id, place, chosen))
         if not any(map(is_left, index.each(mask))):
             return None, self._why_none(order, order.robot, step,
                                         any(map(is_free, index.each(mask & index.mask(*chosen)))))
-        places: Iterable[str] = self.choice.ranked(order, step, index, mask, chosen)
+        joining = [place for place in self._joining.values() if place in chosen]
+        places: Iterable[str] = self.choice.ranked(order, step, index, mask, chosen, joining)
         if step == 'visit':  # an idle robot would have to make way first
-            places = sorted(places, key=lambda place: self._is_occupied(place, order.robot)
+            places = sorted(places, key=lambda place: self._is_in_the_way(place, order.robot)
                             or not self._site.may_rest_at(place, order.robot))
         free = filter(is_left, places)
         best = next(free)
@@ -236,6 +247,8 @@ class PlaceGroups:
             best = next((place for place in free if place not in tried), best)
         chosen.add(best)
         tried.add(best)
+        if self.has_queue(best):
+            self._joining[order.order_id] = best
         return events.PlaceChosen(order.order_id, order.leg, step, best, reason), ''
 
     def is_wanted(self, place: str) -> bool:
@@ -276,13 +289,19 @@ class PlaceGroups:
         if kind != OrderKind.PARK:
             return ~index.mask()
         kept = {record.parking for name, record in self._state.robots.items() if name != robot}
-        return ~index.mask(*kept, *(one for one in index.names if self._is_occupied(one, robot)))
+        return ~index.mask(*kept, *(one for one in index.names if self._occupant(one, robot)))
 
-    def _is_occupied(self, place: str, robot: str) -> bool:
-        """Return whether the reserved route of another robot ends at a place."""
+    def _is_in_the_way(self, place: str, robot: str) -> bool:
+        """Return whether another robot is at a place, other than as the head of its queue."""
+        other = self._occupant(place, robot)
+        return other is not None and not (
+            self.has_queue(place) and self._state.robots[other].order_id)
+
+    def _occupant(self, place: str, robot: str) -> Optional[str]:
+        """Return the other robot whose reserved route ends at a place."""
         keeper, node = self._state.keeper, self._site.places[place].node
         other = keeper.names[keeper.owner[node]] if node in keeper.owner else robot
-        return other != robot and self._view.node(other) in (node, -1)
+        return other if other != robot and self._view.node(other) in (node, -1) else None
 
     def _candidates(self, order: OrderRecord, step: str,
                     robot: Optional[str]) -> Tuple[GroupIndex, np.ndarray]:
@@ -302,19 +321,15 @@ class PlaceGroups:
         return ~index.is_slot if load_id else ~index.is_slot | index.is_full
 
     def _why_claimed(self, step: str, place: str, order_id: str = '') -> str:
-        """
-        Return why using a place would take its load, or its space, from another order.
-
-        A station that is reserved counts as free for a drop, since it takes the next load soon.
-        """
+        """Return why using a place would take its load, or its space, from another order."""
         slots = self._state.slots
         if step == 'visit':
-            return slots.why_reserved(place, order_id)
+            return self.why_reserved(place, order_id)
         if slots.is_named(place, 'pick') or step == 'drop' and slots.is_named(place, 'drop'):
             return OrderReason.PLACE_NAMED(place=place)
         if step == 'drop':
             return slots.why_taken(place, order_id)
-        return slots.why_no_load(place, order_id) or slots.why_reserved(place, order_id)
+        return slots.why_no_load(place, order_id) or self.why_reserved(place, order_id)
 
     def _why_no_pick(self, pick: GroupPick, place: str) -> str:
         site, slots = self._site, self._state.slots

@@ -182,7 +182,11 @@ def choose_place(state, event, effects) -> str:
             or order.state not in _CHOOSES_IN[event.step]):
         return 'the order has no such place to choose now'
     slots = state.slots
-    why_not = slots.why_reserved(event.place, order.order_id) or event.step != 'visit' and (
+    # Up to 0.4.0 a station had no queue, and logs of that time replay so.
+    may_queue = (state.binds_sequences and event.place not in slots.places
+                 and order.leg_kind != OrderKind.PARK)
+    why_not = '' if may_queue else slots.why_reserved(event.place, order.order_id)
+    why_not = why_not or event.step != 'visit' and (
         slots.why_no_load if is_pick else slots.why_taken)(event.place, order.order_id)
     if why_not:
         return why_not

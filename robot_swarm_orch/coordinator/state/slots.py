@@ -17,8 +17,9 @@ nothing is known may still hold a load: whoever orders a pick says that there is
 any number of loads, so they are no slots; who aims at them is known all the same, and who is on
 the way to a charger or parking place, or there.
 
-A place that was chosen from a place group is *reserved* until the step there is done,
-and is not chosen for a second order. A slot that an open order has yet to use is *named*.
+A place that was chosen from a place group is *reserved* until the step there is done. Unless it
+is a station, it is not chosen for a second order. A slot that an open order has yet to use is
+*named*.
 """
 
 from robot_swarm_orch.coordinator.state.ledger import Ledger

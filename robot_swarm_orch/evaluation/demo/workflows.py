@@ -59,7 +59,7 @@ class Workflows:
 
     def hear(self, status: OrderStatus) -> None:
         """Take in a status."""
-        self.places.feed(status)
+        self.places.feed(status, self._stations)
         self.waits.feed(status)
         wait = wait_in(status.reason)
         if wait is None:

@@ -3,7 +3,7 @@
 """Checks confirmations and place groups from what clients are told; it knows no saga."""
 
 import re
-from typing import Dict, Set, Tuple
+from typing import Collection, Dict, Set, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.orders import OrderSpec
@@ -25,8 +25,8 @@ class PlaceGroupChecker(Checker):
         self._first: Dict[Tuple[str, str], str] = {}  # (order, robot) -> reason at assignment
         self._newest = (0, 0)                         # term and log index
 
-    def feed(self, status: OrderStatus) -> None:
-        """Take in a status, in the order in which a leader sent them."""
+    def feed(self, status: OrderStatus, stations: Collection[str] = ()) -> None:
+        """Take in a status, in the order in which a leader sent them. Stations have queues."""
         if status.term > self._newest[0]:  # the end of a term may be lost; all is told again
             self._held.clear()
         elif status.term < self._newest[0] or status.state in (OrderState.UNKNOWN,
@@ -45,7 +45,7 @@ class PlaceGroupChecker(Checker):
         # Trouble or a wait hides the place. The reason of the assignment shows only without one.
         is_hidden = not told and status.reason != self._first.get((name, status.robot))
         place = told.get(step, before[1] if before[0] == step and is_hidden else '')
-        if place:
+        if place and place not in stations:
             self.violations += [f'{place} is given to {other} and {name} at once'
                                 for other, (_, held) in self._held.items()
                                 if held == place and before != (step, place)]

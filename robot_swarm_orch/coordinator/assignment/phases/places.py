@@ -111,7 +111,10 @@ class Places(Phase):
             return []
         why = OrderReason.PLACE_BUSY(place=place)
         choice, _ = self.fleet.groups.choose(order, step, set(chosen), why)
-        if (not choice or view.soonest(order.robot, [place, choice.place])[0] == place
+        # It leaves a queue only for a place without one, or queues would trade robots.
+        if not choice or choice.place in chosen or self.state.slots.why_reserved(choice.place):
+            return []
+        if (view.soonest(order.robot, [place, choice.place])[0] == place
                 or view.awaits_person(choice.place, order.robot)):
             return []
         chosen.add(choice.place)

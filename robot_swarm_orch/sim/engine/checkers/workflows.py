@@ -12,7 +12,7 @@ from robot_swarm_orch.sim.engine.checkers.fleet_checker import Commit, FleetChec
 
 
 class PlaceGroups(FleetChecker):
-    """A place of a group serves one order at a time."""
+    """A storage or parking place of a group serves one order at a time."""
 
     name, has_checked = 'place_groups', False
 
@@ -30,7 +30,7 @@ class PlaceGroups(FleetChecker):
         if outputs.statuses and (self.has_checked or self._fleet.world.site.place_groups):
             self.has_checked = True
             for status in outputs.statuses:
-                self._places.feed(status)
+                self._places.feed(status, self._fleet.world.site.stations)
 
 
 class Confirmations(FleetChecker):
