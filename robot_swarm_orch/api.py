@@ -22,6 +22,7 @@ from urllib.parse import urlsplit
 
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import Confirm, wait_in
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.orders import Leg, Order, OrderKind, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.client.errors import (
@@ -36,8 +37,9 @@ from robot_swarm_orch.util.missing_packages import pip_install
 
 __all__ = [
     'AsyncClient', 'Client', 'ClientError', 'Confirm', 'Event', 'EventsLost', 'Leg', 'new_order',
-    'NotAuthorized', 'Order', 'OrderIdReused', 'OrderKind', 'OrderNotFound', 'OrderState',
-    'OrderStatus', 'Overloaded', 'Rejected', 'Unavailable', 'wait_in', 'WaitTimeout', 'Work']
+    'NotAuthorized', 'Order', 'OrderEstimate', 'OrderIdReused', 'OrderKind', 'OrderNotFound',
+    'OrderState', 'OrderStatus', 'Overloaded', 'Rejected', 'Unavailable', 'wait_in', 'WaitTimeout',
+    'Work']
 
 _T = TypeVar('_T')
 _ROS = 'ros://'
@@ -82,7 +84,7 @@ class AsyncClient:
         return await self._call(self._orders.submit(order))
 
     async def status(self, order_id: str) -> OrderStatus:
-        """Return the current status of an order."""
+        """Return the current status of an order, with its `estimate` if it has one."""
         return await self._call(self._orders.status(order_id))
 
     async def wait(self, order_id: str, timeout_s: Optional[float] = None) -> OrderStatus:
@@ -221,7 +223,7 @@ class Client:
         return self._thread.run(self._client.submit(order))
 
     def status(self, order_id: str) -> OrderStatus:
-        """Return the current status of an order."""
+        """Return the current status of an order, with its `estimate` if it has one."""
         return self._thread.run(self._client.status(order_id))
 
     def wait(self, order_id: str, timeout_s: Optional[float] = None) -> OrderStatus:

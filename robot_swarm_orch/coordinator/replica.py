@@ -660,6 +660,11 @@ class Replica:
         order = self.state.live.get(order_id)
         return self._leader and order and self._leader.dispatch.status_of(order, True).reason
 
+    def estimates(self, order_ids):
+        """Return the answer to a `domain.order_estimates.GetEstimates`; () unless it leads."""
+        return () if self._leader is None else self.containment.call(
+            'a query', (), self._leader.dispatch.estimates, order_ids)
+
     def leading_s(self):
         """Return for how long this one has led [s], which bounds the times in `words`."""
         return 0.0 if self._leader is None else self._awake_s - self._leader.reports.since_s

@@ -9,6 +9,7 @@ import re
 from typing import Any, Iterable, Optional, Tuple
 
 from robot_swarm_orch.domain.action_parameters import Parameters, PLAIN, Work
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.spelling import composed_fields
@@ -264,7 +265,7 @@ class OrderStatus:
 
     content: the order's `content_digest`, 0 if unknown. leg: number of the one under way, from 0,
     of `legs`. missed_deadline: it passed before the order ended. facts: None where they are not
-    told.
+    told. estimate: only in the answer to a query, and only if the leader has one.
     """
 
     order_id: str
@@ -281,6 +282,7 @@ class OrderStatus:
     legs: int = 1
     missed_deadline: bool = False
     facts: Optional[OrderFacts] = None
+    estimate: Optional[OrderEstimate] = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)

@@ -36,6 +36,7 @@ from robot_swarm_orch.msg import RaftMessage
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401 - released name
     Cadence, TICKS_AT_ONCE)
+from robot_swarm_orch.nodes.coordinator.estimate_service import EstimateService
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
 from robot_swarm_orch.nodes.coordinator.garbage_collector import GarbageCollector
 from robot_swarm_orch.nodes.coordinator.heartbeat_thread import HeartbeatThread
@@ -230,9 +231,12 @@ class CoordinatorNode(Host):
         self._report_desk = ReportService(self._scribe, *reports)
         self._load_desk = LoadService(self._replica, self._scribe, self.wire,
                                       endpoints.desk(node, topics.FIND_LOADS))
+        self._estimates = EstimateService(self._replica, self.wire,
+                                          endpoints.desk(node, topics.GET_ESTIMATES))
         self._ears_of_all = WaitSet(self.context, (self._raft_in,))
         self._ears_of_leader = WaitSet(self.context, (self._raft_in, *self._door.inboxes),
-                                       (*desks, *readers, *reports, self._standstills.calls))
+                                       (*desks, *readers, *reports, self._standstills.calls,
+                                        self._estimates.calls))
         self._ears_when_behind = WaitSet(self.context, (self._raft_in,), desks[1:])
         self._talk = RobotTopics(
             node, endpoints, self.wire, self._replica, self._trail,
@@ -369,6 +373,7 @@ class CoordinatorNode(Host):
             replica.hear_alarm(read_alarm(msg))
         self._floor.hear(now_s, replica.leads)
         self._obstacles.serve(now_s)
+        self._estimates.serve()
         if not self._is_elected:
             # A follower counts one heartbeat of time in one go, and it has listened for two.
             replica.tick(self.pulse.due_s - self._config.heartbeat_s)

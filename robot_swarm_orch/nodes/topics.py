@@ -305,6 +305,9 @@ PLAN_RECOVERY = _service(
 GET_OBSTACLES = _service(
     'get_obstacles', 'GetObstacles', 'client -> leader',
     'Service: obstacle reports and tracked vehicles, with their ages. Only the leader replies.')
+GET_ESTIMATES = _service(
+    'get_estimates', 'GetEstimates', 'client -> leader',
+    'Service: when orders are expected to start and to end. Only the leader replies.')
 GET_LOG = _service(
     'get_log', 'GetLog', 'client -> leader',
     'Service: one page of the event log. Only the leader replies.')

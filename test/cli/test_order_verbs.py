@@ -5,6 +5,7 @@
 from types import SimpleNamespace
 
 import pytest
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import Order, OrderState, OrderStatus
@@ -41,6 +42,17 @@ def test_a_line_says_who_is_where_and_what_is_late():
     assert tour.split() == ['tour_1', 'working', 'r2', '2/5', '100', '60', 's']
     assert late.split()[-3:] == ['late', '10', 's']
     assert table([], 0.0) == []
+
+
+def test_estimates_get_two_columns_and_a_rough_one_is_marked():
+    lines = table([OrderStatus('o', '', 1, 7, OrderState.ACCEPTED, estimate=estimate, reason='x')
+                   for estimate in (OrderEstimate('o', 130.0, 190.0, True),
+                                    OrderEstimate('o', 0.0, 112.0), None)], 100.0)
+    assert [line[-25:] for line in (lines[0][:-2], *lines[1:])] == [
+        '  starts in    ends in  w',
+        '      ~30 s      ~90 s  x',
+        '                  12 s  x',
+        '                        x']
 
 
 def test_what_becomes_of_an_order_is_told_as_a_sentence():

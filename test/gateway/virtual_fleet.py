@@ -19,6 +19,7 @@ from robot_swarm_orch.domain.audit import AuditPage, AuditQuery, QUERY_MARK
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.needs import needs_to_json
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
+from robot_swarm_orch.domain.order_estimates import GetEstimates
 from robot_swarm_orch.domain.orders import OrderSearch
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
@@ -38,7 +39,7 @@ from staged_fleet import Staged
 SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 PATIENCE_S = 1.0
 TERMS = 'group', 'after', 'not_before_s', 'appointment_s', 'repeat'
-QUESTIONS = (StandstillQuery, GetObstacles,
+QUESTIONS = (StandstillQuery, GetObstacles, GetEstimates,
              GetGroup, GetOrder, ListOrders, OrderSearch, LoadSearch, GetLog, GetReport,
              AuditQuery, PlanRecovery)
 _READY = Mode.AUTOMATIC, Reason.NONE
@@ -167,6 +168,8 @@ def read(replica, question):
     """Return what a leader answers to a question, from its own fleet state."""
     if isinstance(question, GetObstacles):
         return replica.obstacles()
+    if isinstance(question, GetEstimates):
+        return replica.estimates(question.order_ids)
     if isinstance(question, PlanRecovery):
         return replica.plan_recovery(question)
     state = replica.state

@@ -397,6 +397,7 @@ services:
   /fleet/ring/find_loads: robot_swarm_orch/srv/FindLoads
   /fleet/ring/find_orders: robot_swarm_orch/srv/FindOrders
   /fleet/ring/get_audit: robot_swarm_orch/srv/GetAudit
+  /fleet/ring/get_estimates: robot_swarm_orch/srv/GetEstimates
   /fleet/ring/get_group: robot_swarm_orch/srv/GetGroup
   /fleet/ring/get_log: robot_swarm_orch/srv/GetLog
   /fleet/ring/get_obstacles: robot_swarm_orch/srv/GetObstacles
@@ -1896,6 +1897,14 @@ types:
   - TaskOrder[] orders
   - OrderTerms[] terms
   - bool all_or_none
+  robot_swarm_orch/msg/OrderEstimate:
+  - string order_id
+  - builtin_interfaces/Time start
+  - builtin_interfaces/Time end
+  - bool rough
+  - string robot_id
+  - uint16 position
+  - string after
   robot_swarm_orch/msg/OrderEvent:
   - uint64 index
   - builtin_interfaces/Time stamp
@@ -2325,6 +2334,10 @@ types:
   - '---'
   - string reason
   - AuditRecord[] records
+  robot_swarm_orch/srv/GetEstimates:
+  - string[] order_ids
+  - '---'
+  - OrderEstimate[] estimates
   robot_swarm_orch/srv/GetGroup:
   - string group
   - string order_id

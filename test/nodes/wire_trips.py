@@ -16,13 +16,14 @@ from rclpy.serialization import deserialize_message, serialize_message
 from robot_swarm_orch import msg as messages, types as t
 from robot_swarm_orch.domain import audit, loads, obstacle_list, recovery, sensor_views
 from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.orders import OrderFacts
 from robot_swarm_orch.domain.simtime.state import ClockState, Command, Control, TickAck
 from robot_swarm_orch.domain.standstills import records
 from robot_swarm_orch.domain.tracked_vehicles import TrackedVehicle, TrackedVehicles
 from robot_swarm_orch.nodes.messages import (
-    audit_wire, incident_wire, obstacle_list_wire, offload_wire, recovery_wire, robot_wire,
-    sensor_view_wire, simulation_wire, standstill_wire)
+    audit_wire, estimate_wire, incident_wire, obstacle_list_wire, offload_wire, recovery_wire,
+    robot_wire, sensor_view_wire, simulation_wire, standstill_wire)
 from robot_swarm_orch.nodes.messages.packed import cdr
 from robot_swarm_orch.nodes.process import frames
 from robot_swarm_orch.operations.incidents.transfer import FileChunk, FileRequest
@@ -110,6 +111,9 @@ TRIPS = {
     'news': Trip((_TOLD,), lambda wire, statuses: wire.write_news(statuses),
                  lambda wire, msg: wire.read_told(msg.orders, msg.facts),
                  ('facts', [messages.OrderFacts(kind=99)])),
+    'estimate': _of_module(estimate_wire, 'estimate',
+                           OrderEstimate('o2', 100.5, 160.25, True, 'r1', 2, 'o1'),
+                           ('robot_id', 'a b')),
     'load': of_wire('load', loads.LoadPlace('PAL 07', loads.LoadState.STANDS, 'shelf_1'),
                     ('state', 99)),
     'load request': _of_robot('load_request', t.LoadRequest('a1', t.LoadAction.PICK),

@@ -15,6 +15,7 @@ from typing import Tuple
 from rclpy.parameter_client import AsyncParameterClient
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
+from robot_swarm_orch.domain.order_estimates import GetEstimates
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.network.client.port import NoConsensus
 from robot_swarm_orch.nodes import topics
@@ -27,6 +28,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.nodes.process.upkeep_watch import key_expiries
 from robot_swarm_orch.operations.attention.listing import rows_heard
 from robot_swarm_orch.operations.insight import doctor, top
+from robot_swarm_orch.operations.insight.estimates import with_outlook
 from robot_swarm_orch.operations.insight.link_checks import link_rows, link_table
 from robot_swarm_orch.operations.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.operations.insight.orders import explain_order, unknown_subject
@@ -63,8 +65,18 @@ def explain_subject(client: FleetClient, options) -> int:
         with contextlib.suppress(NoAnswer, NoConsensus):  # earlier leaders have no such list
             picture = replace(lookout.picture(), all_obstacles=client.ask(GetObstacles()).reports)
             answer = _explained(picture, answer)
+    if (heard := lookout.picture()).view is not None and answer.subject in heard.statuses:
+        answer = _with_estimate(client, answer)
     show(options, answer.to_plain(), [answer.text])
     return 1 if answer.causes and answer.causes[0].kind == 'unknown' else 0
+
+
+def _with_estimate(client: FleetClient, answer: Answer) -> Answer:
+    """Add to the answer about an order in whose plan it is, and when it is expected to end."""
+    with contextlib.suppress(NoAnswer):
+        for estimate in client.ask(GetEstimates((answer.subject,))):
+            return replace(answer, text=with_outlook(answer.text, estimate, client.fleet_time_s()))
+    return answer
 
 
 def _lookout(client, options, presence=True) -> Lookout:

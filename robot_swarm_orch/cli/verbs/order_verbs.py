@@ -13,12 +13,14 @@ from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.orders import (
     LEGS_MAX, OrderFacts, OrderKind, OrderSearch, OrderState, with_terms)
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.integrations.sheets.orders import COLUMNS, rows_of
 from robot_swarm_orch.integrations.sheets.writing import Cell, check_name, write_table
 from robot_swarm_orch.network.client.desk import answers
+from robot_swarm_orch.network.client.estimates import with_estimates
 from robot_swarm_orch.network.client.port import GetGroup, GetOrder, Listener, NoConsensus
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
@@ -29,6 +31,7 @@ from robot_swarm_orch.util.wording import aligned
 
 ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
 OPEN = tuple(state for state in OrderState if state not in (OrderState.UNKNOWN, *ENDED))
+_ESTIMATED = '  starts in    ends in'
 _PAGE = 500
 
 
@@ -169,12 +172,13 @@ def show_orders(client: FleetClient, options) -> int:
         check_name(options.out)
     states = states_of(options.state, options.all or bool(options.since and not options.state))
     view = client.view(options.timeout)
-    found, now_s = orders(client, options, states), client.fleet_time_s()
+    found = orders(client, options, states)
     if options.out:
         write_orders(client, options.out, found)
         print(f'{options.out}: {len(found)} orders'
               + ', the first by ID: raise --limit for more' * (len(found) == options.limit))
         return 0
+    found, now_s = client.run(with_estimates(client.port, found)), client.fleet_time_s()
     rows = [_row(status, now_s) for status in found]
     if options.fields:
         rows = _chosen(rows, options.fields)
@@ -249,7 +253,7 @@ def write_orders(client: FleetClient, path: str, found: Sequence[OrderStatus]) -
 def _row(status, now_s: float) -> dict:
     """Return where an order stands, and what it asks for, for programs."""
     facts = status.facts or OrderFacts(OrderKind.MOVE)
-    end_s = facts.ended_s or now_s
+    end_s, estimate = facts.ended_s or now_s, status.estimate or OrderEstimate('', 0.0, 0.0)
     return {'order': status.order_id, 'state': status.state.name, 'robot': status.robot,
             'leg': status.leg, 'legs': status.legs, 'priority': status.priority,
             'deadline_s': status.deadline_s or None, 'missed_deadline': status.missed_deadline,
@@ -259,7 +263,9 @@ def _row(status, now_s: float) -> dict:
             'client': facts.client or None, 'group': facts.group or None,
             'accepted_s': facts.accepted_s or None, 'ended_s': facts.ended_s or None,
             'late_s': (round(end_s - status.deadline_s, 3)
-                       if 0.0 < status.deadline_s < end_s else None)}
+                       if 0.0 < status.deadline_s < end_s else None),
+            'estimated_start_s': round(estimate.start_s) or None,
+            'estimated_end_s': round(estimate.end_s) or None}
 
 
 def table(found, now_s: float) -> list:
@@ -268,11 +274,20 @@ def table(found, now_s: float) -> list:
         return []
     wide = max(len('order'), *(len(status.order_id) for status in found))
     ways = [_way(status.facts) for status in found]
-    widest = max(map(len, ways))
+    widest, has_estimates = max(map(len, ways)), any(status.estimate for status in found)
     way = f'  {"what":{widest}}' if widest else ''
-    return [f'{"order":{wide}}  {"state":13}{"robot":10}{"leg":>6}{"prio":>6}{"due in":>12}{way}  '
-            'why', *(_line(status, wide, now_s, f'  {text:{widest}}' if widest else '')
-                     for status, text in zip(found, ways))]
+    return [f'{"order":{wide}}  {"state":13}{"robot":10}{"leg":>6}{"prio":>6}{"due in":>12}'
+            f'{_ESTIMATED * has_estimates}{way}  why',
+            *(_line(status, wide, now_s, _estimated(status.estimate, now_s) * has_estimates
+                    + (f'  {text:{widest}}' if widest else ''))
+              for status, text in zip(found, ways))]
+
+
+def _estimated(estimate: Optional[OrderEstimate], now_s: float) -> str:
+    """Return the columns of an estimate; a rough one is marked with a tilde."""
+    mark = '~' if estimate and estimate.is_rough else ''
+    return ''.join((f'{mark}{max(0.0, at_s - now_s):.0f} s' if at_s else '').rjust(11)
+                   for at_s in ((estimate.start_s, estimate.end_s) if estimate else (0.0, 0.0)))
 
 
 def _way(facts) -> str:

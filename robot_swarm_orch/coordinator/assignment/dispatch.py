@@ -9,12 +9,13 @@ and the others go on (`coordinator/containment.py`).
 """
 
 from dataclasses import replace
-from typing import Collection, Dict, List, Optional, Type
+from typing import Collection, Dict, List, Optional, Sequence, Tuple, Type
 
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.order_places import why_failed
 from robot_swarm_orch.coordinator.assignment.order_starts import Command
+from robot_swarm_orch.coordinator.assignment.outlook import Outlook
 from robot_swarm_orch.coordinator.assignment.pacing import Pacing
 from robot_swarm_orch.coordinator.assignment.phases.dig import Dig
 from robot_swarm_orch.coordinator.assignment.phases.energy import Charge, ChargeNearest, Estimate
@@ -28,6 +29,7 @@ from robot_swarm_orch.coordinator.assignment.phases.urgency import Inherit
 from robot_swarm_orch.coordinator.assignment.resting_places import update_intents
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import OrderStatus
@@ -59,7 +61,7 @@ class Dispatch:
         self._view, self._state, self._term = view, view.state, term
         self._containment, self._pacing = view.parts.containment, Pacing()
         self.fleet = Fleet(view, command, term)
-        self.round = Round(self.fleet)
+        self.round, self._outlook = Round(self.fleet), Outlook(self.fleet)
         self._phases = {name: phase(self.fleet) for name, phase in PHASES.items()}
         self._phases.update((f'fallback {name}', phase(self.fleet))
                             for name, phase in FALLBACKS.items())
@@ -74,6 +76,7 @@ class Dispatch:
             self._view.intents.clear()
         for order in filter(None, map(self._state.order, effects.orders)):
             self._containment.call('statistics', None, self._view.stays.applied, order.order_id)
+            self._containment.call('statistics', None, self._outlook.times.applied, order)
             fleet.queue.update(order.order_id)
             fleet.digging.note(order)
             if order.state in saga.ENDED:
@@ -140,6 +143,12 @@ class Dispatch:
             return status
         last_reason = '' if order.held_ms else status.reason
         return replace(status, reason=self._why_waits(order, last_reason, now))
+
+    def estimates(self, order_ids: Sequence[str]) -> Tuple[OrderEstimate, ...]:
+        """Return when orders are expected to start and to end, as far as that can be told."""
+        match = self._phases['match']
+        planned = match.planned if isinstance(match, Match) else {}
+        return self._outlook.estimates(order_ids, planned)
 
     def is_held(self, order: OrderRecord) -> bool:
         """

@@ -7,7 +7,7 @@ import {
 import { el, lasting } from './dom.js';
 import { ENDED } from './orders.js';
 import { openOrderForm } from './pages/order_form.js';
-import { KINDS, lateness, priorityLabel, stateLabel, STATES } from './pages/order_labels.js';
+import { estimateRows, KINDS, lateness, priorityLabel, stateLabel, STATES } from './pages/order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './pages/out_of_service.js';
 import { destinationOf, stateOf } from './pages/robot_state.js';
 import { areaCard, loadCard, missingCard, placeCard } from './place_cards.js';
@@ -127,6 +127,7 @@ function orderCard(desk, id, page, why) {
       ['Load', page?.status?.load_id ?? order?.load_id],
       ['Priority', priorityLabel(status.priority)],
       ['Due', status.deadline && clockTime(status.deadline) + (late > 0 ? `, ${lasting(late)} late` : '')],
+      ...estimateRows(isOpen ? page?.status?.estimate : null, desk.fleetTime),
       ['Group', linkTo(desk, order?.group, 'group')], ['Submitted by', order?.client]]),
     isOpen && commands(desk, confirmButton(desk, status),
       command('Priority …', () => acts.prioritise(id, status.priority)), command('Cancel …', () => acts.cancel(id))),

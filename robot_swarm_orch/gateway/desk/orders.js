@@ -12,7 +12,9 @@ import { retrying } from './order_ids.js';
  *   deadline: string | null, missed_deadline: boolean, leg: number, legs: number, index: number,
  *   wait?: number | null, kind?: string | null, load_id?: string | null, pick?: string | null,
  *   drop?: string | null, client?: string | null, group?: string | null, accepted_at?: string | null,
- *   ended_at?: string | null, late_s?: number | null}} Order
+ *   ended_at?: string | null, late_s?: number | null, estimate?: Estimate | null}} Order
+ * @typedef {{start: string | null, end: string, rough: boolean, robot: string | null, position: number | null,
+ *   after: string | null}} Estimate
  * @typedef {import('./link.js').Link} Link
  */
 

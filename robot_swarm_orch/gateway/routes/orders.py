@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The routes of orders: hand in, list, look at, change, cancel."""
 
+from dataclasses import replace
 from typing import Annotated, List, Literal, Optional
 
 from fastapi import Body, Header, Query, Request
@@ -26,6 +27,7 @@ from robot_swarm_orch.gateway.schemas.order_responses import (
     ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders,
     with_order_terms)
 from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldStatus
+from robot_swarm_orch.network.client.estimates import with_estimates
 from robot_swarm_orch.network.client.port import GetLog, GetOrder
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
@@ -108,7 +110,9 @@ def _add_list(app, port, names):
             tuple(OrderState[one.upper()] for one in dict.fromkeys(state)), robot or '',
             client or '', load or '', composed(place or ''), composed(group or ''), since or 0.0,
             until or 0.0, order == 'newest', after or '', limit))
-        told = ToldOrders(orders=[tell_order_line(one, port.time_s()) for one in page.orders],
+        wants_estimates = wanted is None or 'estimate' in wanted['orders']['__all__']
+        found = await with_estimates(port, page.orders) if wants_estimates else page.orders
+        told = ToldOrders(orders=[tell_order_line(one, port.time_s()) for one in found],
                           next=page.next or None, live=page.live)
         return Response(told.model_dump_json(include=wanted), media_type='application/json')
 
@@ -130,6 +134,7 @@ def _add_look(app, port, names):
         """Get one order and its history."""
         page = await with_order_terms(port, await _known(port, order_id))
         lines = await _lines_of(port, order_id, page.history)
+        page = replace(page, status=(await with_estimates(port, [page.status]))[0])
         told = tell_page(page, lines, port.time_s())
         if told.status.load_id and not told.status.pick or (
                 names.site.place_groups.keys() & {told.status.pick, told.status.drop}):

@@ -5,6 +5,7 @@
 from typing import Annotated, Optional
 
 from fastapi import Query
+from robot_swarm_orch.domain.order_estimates import GetEstimates
 from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY, Gate
 from robot_swarm_orch.gateway.names import Names
@@ -13,6 +14,7 @@ from robot_swarm_orch.gateway.schemas.told import (
     tell_fleet, tell_log, tell_robot, ToldFleet, ToldHealth, ToldLog, ToldRobot, ToldRobots,
     ToldWhy)
 from robot_swarm_orch.network.client.port import GetLog
+from robot_swarm_orch.operations.insight.estimates import with_outlook
 
 _INDEX_MAX = 2 ** 62 - 1
 
@@ -49,7 +51,10 @@ def add_sight_routes(app: Api, gate: Gate, names: Names) -> None:
     @app.serve('GET /orders/{order_id}/why', 'viewer', 'sights')
     async def explain_order(order_id: str = in_path(ANY_ORDER_ID, 'wms-4711')) -> ToldWhy:
         """Explain why an order is waiting, with the chain of causes."""
-        return ToldWhy(**await port.explain(order_id=order_id))
+        why = ToldWhy(**await port.explain(order_id=order_id))
+        for estimate in await port.ask(GetEstimates((order_id,))) if port.view() else ():
+            why.text = with_outlook(why.text, estimate, port.time_s())
+        return why
 
     @app.serve('GET /fleet', 'viewer', 'sights')
     async def get_fleet() -> ToldFleet:

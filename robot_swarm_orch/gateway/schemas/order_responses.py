@@ -8,6 +8,7 @@ from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
 
 from pydantic import BaseModel, ConfigDict, create_model, Field
 from robot_swarm_orch.domain.confirmations import wait_in
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import (
     ADDED_FIELDS, Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
@@ -52,6 +53,17 @@ class ToldAnswers(BaseModel):
     orders: List[ToldAnswer]
 
 
+class ToldEstimate(BaseModel):
+    """When an order is expected to start and to end."""
+
+    start: Optional[str] = Field(description='when a robot sets out for it; null: it has begun')
+    end: str
+    rough: bool = Field(description='it is in no plan, or one of its steps takes an unknown time')
+    robot: Optional[str] = Field(description='robot that has the order, or whose plan has it')
+    position: Optional[int] = Field(description='among the waiting orders of that plan, from 1')
+    after: Optional[str] = Field(description='the order that this robot does before it')
+
+
 class ToldOrderLine(ToldStatus):
     """The state, content and times of an order; null: unknown or not yet reached."""
 
@@ -68,6 +80,8 @@ class ToldOrderLine(ToldStatus):
     ended_at: Optional[str] = None
     late_s: Optional[float] = Field(
         None, description='time past the deadline, at its end or so far; null: not late')
+    estimate: Optional[ToldEstimate] = Field(
+        None, description='null in events, and if it has ended or nobody can tell when it goes on')
 
 
 ORDER_FIELDS = tuple(ToldOrderLine.model_fields)
@@ -184,7 +198,16 @@ def tell_order_line(status: OrderStatus, now_s: float) -> ToldOrderLine:
     end_s = facts.ended_s if facts and told['state'] in ENDED else now_s
     if status.deadline_s and end_s > status.deadline_s:
         told['late_s'] = round(end_s - status.deadline_s, 3)
+    if status.estimate is not None:
+        told['estimate'] = _tell_estimate(status.estimate)
     return ToldOrderLine(**told)
+
+
+def _tell_estimate(estimate: OrderEstimate) -> ToldEstimate:
+    return ToldEstimate(
+        start=moment(round(estimate.start_s)), end=moment(round(estimate.end_s)) or '',
+        rough=estimate.is_rough, robot=estimate.robot or None, position=estimate.position or None,
+        after=estimate.after or None)
 
 
 def tell_event(status: OrderStatus, now_s: float) -> ToldOrderLine:

@@ -20,6 +20,7 @@ from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS
+from robot_swarm_orch.domain.order_estimates import GetEstimates
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.simtime.state import ClockState, Command, Control
 from robot_swarm_orch.domain.stops.overview import HeldStop, naming, StopOverview
@@ -57,6 +58,8 @@ _UNKNOWN = '; the outcome is unknown, and it is safe to retry'
 NEWS_S, ACT_KNOWN_S = 0.5, 1.0
 # Acts that a second call would refuse although the first was carried out.
 ONCE = tuple(one.type for one in DESCRIPTORS.values() if one.once)
+_ESTIMATE_CALLS, _ESTIMATE_CALL_S = 3, 0.3
+_NO_ESTIMATES_S = 20.0  # without asking, after a leader has answered none of those calls
 STOP_HEARING_S = 1.0  # unused; kept for programs written against release 0.1
 
 
@@ -145,6 +148,7 @@ class Desk:
         self._waiters = {}   # order id -> [(order, future of its status)]
         self._calls = {}     # number -> future
         self._number = 0
+        self._no_estimates_until_s = float('-inf')
         self._reign = CurrentLeader()
         self._view, self._view_s = None, float('-inf')
         self._reports = {}   # robot -> (Report, when heard [s])
@@ -239,9 +243,31 @@ class Desk:
 
     async def ask(self, question):
         """Call the leader with a question until it answers; followers, if it lacks the answer."""
+        if isinstance(question, GetEstimates):
+            return await self._ask_estimates(question)
         return await ask_with_fallback(
             lambda asked: self._call(asked, self._config.repeat_first_s, ''), question,
             self.leader)
+
+    async def _ask_estimates(self, question):
+        """Return (), instead of failing or waiting long: earlier leaders never answer this."""
+        if self._timeout_s() < self._no_estimates_until_s:
+            return ()
+        future, numbers = asyncio.get_running_loop().create_future(), []
+        try:
+            for _ in range(_ESTIMATE_CALLS):
+                self._number += 1
+                numbers.append(self._number)
+                self._calls[self._number] = future
+                self._radio.call(self._number, question)
+                await asyncio.wait((future,), timeout=_ESTIMATE_CALL_S)
+                if future.done():
+                    return future.result()
+        finally:
+            for number in numbers:
+                del self._calls[number]
+        self._no_estimates_until_s = self._timeout_s() + _NO_ESTIMATES_S
+        return ()
 
     async def explain(self, robot='', order_id=''):
         """Return why something does not get on; whoever leads, this is found out by listening."""

@@ -9,6 +9,7 @@ from typing import Any, Callable, Optional, Union
 
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import Fault, Refusal
+from robot_swarm_orch.domain.order_estimates import OrderEstimate
 from robot_swarm_orch.domain.orders import Leg, LogLine, MOMENTS, Order, OrderStatus
 from robot_swarm_orch.network.client.errors import (
     ClientError, NotAuthorized, OrderIdReused, Rejected)
@@ -62,7 +63,14 @@ def read_status(body: Document) -> OrderStatus:
     return OrderStatus(
         body['order_id'], body['trace_id'], 0, body['index'], state_named(body['state']),
         body['robot'] or '', body['reason'], body['priority'], _seconds(body['deadline']), 0,
-        body['leg'], body['legs'], body['missed_deadline'])
+        body['leg'], body['legs'], body['missed_deadline'], estimate=_read_estimate(body))
+
+
+def _read_estimate(status: Document) -> Optional[OrderEstimate]:
+    told = status.get('estimate')
+    return None if told is None else OrderEstimate(
+        status['order_id'], _seconds(told['start']), _seconds(told['end']), told['rough'],
+        told['robot'] or '', told['position'] or 0, told['after'] or '')
 
 
 def read_log_page(body: Document) -> LogPage:

@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The services that a client calls: for each type of request, its topic and its conversions."""
 
+from functools import partial
 from typing import Any, Callable, Mapping, NamedTuple
 
 from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
+from robot_swarm_orch.domain.order_estimates import GetEstimates
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
@@ -17,6 +19,7 @@ from robot_swarm_orch.network.client.port import (
     OrdersPage)
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages import audit_wire, recovery_wire, standstill_wire
+from robot_swarm_orch.nodes.messages.estimate_wire import read_estimate
 from robot_swarm_orch.nodes.messages.layout import each, layout, one_of
 from robot_swarm_orch.nodes.messages.obstacle_list_wire import read_list
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -104,6 +107,10 @@ QUERIES: Mapping[type, Query] = {
                                       page.live)),
     GetObstacles: Query(topics.GET_OBSTACLES,
                         lambda wire, asked: topics.GET_OBSTACLES.message.Request(), read_list),
+    GetEstimates: Query(
+        topics.GET_ESTIMATES,
+        lambda wire, asked: topics.GET_ESTIMATES.message.Request(order_ids=asked.order_ids),
+        lambda wire, found: wire.hear_all(partial(read_estimate, wire), found.estimates)),
     LoadSearch: Query(topics.FIND_LOADS, Wire.write_load_search, _read_loads),
     PlanRecovery: Query(topics.PLAN_RECOVERY, recovery_wire.write_question,
                         recovery_wire.read_plan),

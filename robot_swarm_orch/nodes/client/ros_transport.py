@@ -19,6 +19,7 @@ from robot_swarm_orch.domain.orders import content_digest, Order, OrderState, Or
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.network.client.desk import Patience
 from robot_swarm_orch.network.client.errors import not_found, NotAuthorized, rejection
+from robot_swarm_orch.network.client.estimates import with_estimates
 from robot_swarm_orch.network.client.log_pages import missing_in
 from robot_swarm_orch.network.client.port import GetLog, GetOrder, LogPage, NoConsensus
 from robot_swarm_orch.network.client.replica_reads import from_any_replica
@@ -102,7 +103,7 @@ class RosTransport:
         page = await self._request(self._desk.ask, GetOrder(order_id))
         if page.status is None:
             raise not_found(order_id)
-        return page.status
+        return (await with_estimates(self._desk, [page.status]))[0]
 
     async def cancel(self, order_id: str) -> None:
         """Return once the cancellation of an order is committed."""

@@ -128,7 +128,7 @@ class OrderWire:
 
     write_status, read_status, status_to_send, read_status_bytes = packed_layout(
         OrderStatus, TaskStatus, order_id=ID, robot=ROBOT_OR_NONE, content=AS_IS,
-        facts=Spread(lambda wire, msg: None))
+        facts=Spread(lambda wire, msg: None), estimate=Spread(lambda wire, msg: None))
 
     write_order_event, read_order_event = layout(OrderEvent, EventMsg, time_s=_STAMP,
                                                  robot=ROBOT_OR_NONE)

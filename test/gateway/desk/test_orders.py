@@ -133,6 +133,7 @@ def test_an_order_has_a_timeline(page, served):
     place(served, 'traced', pick='storage_01_1_01', load_id=MARKUP)
     page.get_by_role('link', name='traced').click()
     expect(page.locator('.order-detail dl')).to_contain_text(MARKUP)
+    expect(page.locator('.order-detail dl')).to_contain_text('Expected end')
     assert_plain_words(page)
     served.until(lambda: 'traced' in served.state().ended)
     expect(page.locator('.timeline b')).to_have_text(

@@ -164,6 +164,8 @@ def test_the_client_submits_waits_cancels_and_names_errors(fleet, over):
     with connect(fleet, over) as client:
         events = client.events()
         assert client.submit(order).state == client.submit(order).state == OrderState.ACCEPTED
+        estimate = client.status(order.order_id).estimate
+        assert estimate.start_s == pytest.approx(order.not_before_s, rel=0.0, abs=1.0)
         with pytest.raises(OrderIdReused):
             client.submit(replace(order, drop='shelf'))
         with pytest.raises(Rejected, match='did you mean') as error:
@@ -205,6 +207,18 @@ def test_the_client_confirms_a_wait(fleet, over):
         wait = next(filter(None, (wait_in(one.reason) for one in client.watch(order.order_id))))
         client.confirm(order.order_id, wait)
         assert client.wait(order.order_id, PATIENCE_S).state == OrderState.DONE
+
+
+@pytest.mark.tier('rotation')
+def test_swarm_orders_and_why_show_the_estimate(fleet):
+    order = held('estimated')
+    with connect(fleet, 'http') as client:
+        client.submit(order)
+        try:
+            table, why = fleet.swarm('orders')[1], fleet.swarm('why', order.order_id)[1]
+        finally:
+            client.cancel(order.order_id)
+    assert 'starts in' in table and 'The order is expected to start in roughly' in why, why
 
 
 def test_swarm_robots_shows_the_order_that_awaits_a_confirmation(fleet):

@@ -227,6 +227,6 @@ def test_every_word_that_changes_the_fleet_is_signed():
     unsigned = {topic.key for topic in topics.TOPICS if topic.is_fleet} - set(RULES)
     assert unsigned == {'get_order', 'list_orders', 'get_log', 'get_group', 'get_report',
                         'plan_recovery', 'get_standstills', 'get_obstacles',
-                        'get_audit',
+                        'get_audit', 'get_estimates',
                         'find_orders', 'find_loads', 'markers', 'roadmap', 'map', 'frame',
                         'robot_markers', 'goal_markers', 'roster', 'roster_offer'}

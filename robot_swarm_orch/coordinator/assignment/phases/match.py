@@ -22,7 +22,7 @@ from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
 from robot_swarm_orch.coordinator.assignment.plan.busy_robots import BusyRobots
-from robot_swarm_orch.coordinator.assignment.plan.planner import Planner
+from robot_swarm_orch.coordinator.assignment.plan.planner import Planned, Planner
 from robot_swarm_orch.coordinator.assignment.preemption import own_priority, takeovers
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
@@ -217,6 +217,11 @@ class Match(Phase):
         self._busy = BusyRobots(fleet.forecast, fleet.rules)
         self._allocator: Union[Planner, Matching] = (
             Planner if fleet.view.config.allocator == PLAN else Matching)(fleet, self._busy)
+
+    @property
+    def planned(self) -> Dict[str, Planned]:
+        """Return the place of each order in a plan; other allocators make none."""
+        return self._allocator.planned if isinstance(self._allocator, Planner) else {}
 
     def why_waits(self, order_id: str) -> Optional[str]:
         """Return for which busy robot an order is planned, or that a plugin has declined it."""

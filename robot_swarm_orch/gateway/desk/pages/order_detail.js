@@ -10,7 +10,7 @@ import { cancelOrders, changeDeadline, changeDestination, changePriority, movesL
 import { parametersText } from './order_fields.js';
 import { openOrderForm } from './order_form.js';
 import {
-  duration, lateness, orderLink, priorityLabel, ruleLabel, sentence, statePill, STATES, taskOf, when,
+  duration, estimateRows, lateness, orderLink, priorityLabel, ruleLabel, sentence, statePill, STATES, taskOf, when,
 } from './order_labels.js';
 
 /**
@@ -163,6 +163,7 @@ export class OrderDetail {
       ['Load', status.load_id ?? order.load_id], ['Mass', order.load_mass_kg && `${order.load_mass_kg.toFixed(1)} kg`],
       ['Robot', status.robot ? el('a', { href: `#/robots/${status.robot}` }, status.robot) : order.robot],
       ['Priority', priorityLabel(status.priority)], ['Deadline', when(status.deadline)],
+      ...estimateRows(status.estimate, this.desk.fleetTime),
       ['Not before', when(order.not_before)], ['Appointment', when(order.appointment)],
       ['Repeats', order.repeat && ruleLabel(order.repeat)],
       ['After', after.length && el('span', {}, ...after.flatMap((/** @type {string} */ id) => [orderLink(id), ' ']))],

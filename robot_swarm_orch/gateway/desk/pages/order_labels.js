@@ -48,6 +48,19 @@ export function duration(seconds) {
   return seconds < 172_800 ? lasting(seconds).replace('.0 h', ' h') : `${Math.round(seconds / 86_400)} days`;
 }
 
+/** The rows that say when an order is expected to start and to end, and in whose plan it is.
+ * @param {import('../orders.js').Estimate | null | undefined} estimate
+ * @param {number} now [ms]
+ * @returns {[string, string | null][]} */
+export function estimateRows(estimate, now) {
+  if (!estimate) return [];
+  const { start, end, rough, robot, position } = estimate;
+  const expected = (/** @type {string} */ time) => (
+    `${when(time, now)}, in ${rough ? 'roughly ' : ''}${duration(Math.max(0, Date.parse(time) - now) / 1000)}`);
+  return [['Planned for', position ? `${robot}, number ${position} in its plan` : null],
+    ['Expected start', start && expected(start)], ['Expected end', expected(end)]];
+}
+
 /** @param {number} priority */
 export function priorityLabel(priority) {
   return PRIORITIES[priority] ?? String(priority);
