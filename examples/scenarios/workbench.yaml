@@ -22,7 +22,7 @@ events:
   - {at_s: 2, press: done}  # too early: it confirms nothing
   - {at_s: 5, kill: leader, for_s: 5}
   - {at_s: 5, press: more_parts}
-  - {at_s: 60, press: done}
+  - {at_s: 65, press: done}
 expect:
-  - {order: parts, why_contains: 'waits for confirmation 1 at station_01', from_s: 58, by_s: 59}
+  - {order: parts, why_contains: 'waits for confirmation 1 at station_01', from_s: 63, by_s: 64}
   - {order: parts, state: done, by_s: 75}

@@ -72,16 +72,14 @@ def test_robots_follow_each_other_through_the_lane():
 
 
 @pytest.mark.tier('commit')
-def test_a_busy_robot_gets_the_order_that_it_reaches_sooner_than_an_idle_one(monkeypatch):
-    def orders(duration_s, look_ahead_s=0):
+def test_a_busy_robot_gets_the_order_that_it_reaches_sooner_than_an_idle_one():
+    def second(duration_s, **coordinator):
         return run({'r1': 'e1', 'r2': 'w1'},
                    [move('first', 'e1', 'e3'), move('second', 'e4', 'e2', at_s=6)],
-                   duration_s, coordinator={'look_ahead_s': look_ahead_s}).orders
-    assert 'planned for r1, which finishes order first' in orders(7, 90)[1].why
-    assert 'r1 will get there sooner than an idle robot, after order first' in orders(7)[1].why
-    assert orders(60)[1].robot == 'r1'
-    monkeypatch.setattr(TripSchedule, 'holds_back', lambda *_: False)
-    assert orders(7)[1].robot == 'r2'
+                   duration_s, coordinator=coordinator).orders[1]
+    assert 'planned for r1, which finishes order first' in second(7).why
+    assert second(60).robot == 'r1'
+    assert second(7, look_ahead_s=0).robot == 'r2'
 
 
 @pytest.mark.tier('commit')

@@ -30,6 +30,7 @@ SOONEST_S = 0.1
 _PREDICTABLE = HANDLING | {State.TO_PICK, State.AT_PICK, State.TO_DROP, State.AT_DROP, State.GOING}
 _FRESH_S, _FRESH_SHARE = 1.0, 0.1  # a prediction is reused for this time, or share of what is left
 _DOUBLING_S = 4.0    # a hold-up of this length is expected to last twice as long again
+_STUCK_S = 60.0      # with a longer expected delay, a robot is in no plan
 _ADVANCE_S = 0.25    # a smaller gain may be noise of the pose
 _AT_ONCE = 20        # predictions in one decision
 
@@ -124,7 +125,8 @@ class BusyRobots:
         free_in_s = delay_s + (end.leave_s if order.leg_kind == OrderKind.MOVE else end.arrive_s)
         self._predictions[name] = _Prediction(
             progress, now_s + max(_FRESH_S, _FRESH_SHARE * left_s),
-            now_s + delay_s + ahead[1].arrive_s, now_s + free_in_s, self._after(order, end))
+            now_s + delay_s + ahead[1].arrive_s, now_s + free_in_s,
+            self._after(order, end) if delay_s < _STUCK_S else None)
 
     def _after(self, order: OrderRecord, end: Visit) -> Optional[Candidate]:
         """Return a robot after its last visit; None if it goes on, waits or charges then."""

@@ -85,7 +85,8 @@ class Planner:
             plans = self._solve(*problem, before, has_time)
             matches = self._matches(problem[0], plans, before)
             self._keep(problem[0], plans)
-        self._situation = None if matches.starts or matches.moves else self._situation_of(idle)
+        is_settled = not (matches.starts or matches.moves or is_again)
+        self._situation = self._situation_of(idle) if is_settled else None
         return matches
 
     def _problem(self, idle: Sequence[Candidate], busy: Sequence[Candidate], queues: Queues,
