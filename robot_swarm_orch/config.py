@@ -18,8 +18,9 @@ from robot_swarm_orch.util.spelling import did_you_mean
 
 __all__ = [
     'ALLOCATORS', 'check', 'check_choice', 'check_fleet', 'check_ranges', 'ConfigError',
-    'CoordinatorConfig', 'DEFAULT_SITE', 'did_you_mean', 'LAPSE_S', 'param', 'plugin_targets',
-    'REPORTS_IN_A_LEASE', 'RobotConfig', 'safe_stop_bound_s', 'STILL_MPS', 'why_too_large']
+    'CoordinatorConfig', 'DEFAULT_SITE', 'did_you_mean', 'LAPSE_S', 'param', 'PLAN',
+    'plugin_targets', 'REPORTS_IN_A_LEASE', 'RobotConfig', 'safe_stop_bound_s', 'STILL_MPS',
+    'why_too_large']
 
 DEFAULT_SITE = 'warehouse'
 """Id of the site that commands are about which name none: the demo's."""
@@ -300,8 +301,8 @@ class CoordinatorConfig:
         1_000_000, 'maximum number of finished orders retained for lookup and deduplication by '
         'id; the newest are kept', 100, 10_000_000)
     look_ahead_s: float = param(
-        300.0, 'busy robots that will be free within this time compete for waiting orders; 0: only '
-        'idle robots do, and no order moves to a nearer robot [s]', 0.0, 3600.0)
+        300.0, 'busy robots that will be free within this time compete for waiting orders; 0: '
+        'only idle robots do, and no order moves to a nearer robot [s]', 0.0, 3600.0)
     top_up_below: float = param(
         0.85, 'opportunity charging: state of charge below which an idle robot goes to a spare '
         'charger while demand is low; 0: never', 0.0, 1.0)

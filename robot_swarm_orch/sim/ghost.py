@@ -5,8 +5,8 @@ The ghost bound: orders an hour if robots could drive through each other.
 
 The same site, seed and dwell times as the real fleet, but each robot is always alone: a leg takes
 the analytic time of its route (`edge.planning.drive_time_s`), commands take no time, and nobody
-waits for anybody, nor for a door or lift to come. What a real fleet reaches of this bound says what
-traffic costs. Ghosts take one order at a time, so a fleet that plans well can exceed the bound.
+waits for anybody, nor for a door or lift to come. What a real fleet reaches of this bound says
+what traffic costs. Ghosts take one order at a time, so a fleet that plans well can exceed it.
 """
 
 from dataclasses import dataclass, replace

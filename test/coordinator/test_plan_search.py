@@ -9,7 +9,8 @@ from random import Random
 
 import numpy as np
 import pytest
-from robot_swarm_orch.coordinator.assignment.plan.cost import ANYWHERE, LATE_WEIGHT, Plan, Robot, Task
+from robot_swarm_orch.coordinator.assignment.plan.cost import (
+    ANYWHERE, LATE_WEIGHT, Plan, Robot, Task)
 from robot_swarm_orch.coordinator.assignment.plan.search import Search
 from robot_swarm_orch.coordinator.assignment.plan.tasks import travel_weight, weights_of
 
@@ -62,7 +63,8 @@ def test_a_robot_that_will_be_low_stops_to_charge_and_the_next_task_goes_elsewhe
     low = robot(0, tasks, works_s=5.0, charge_s=100.0)
     assert Plan(low, tuple(tasks)).starts_s == [0.0, 114.0]
     for near, counts in ((robot(0, tasks), [2, 0]), (low, [1, 1])):
-        assert [len(plan.tasks) for plan in searched([near, robot(40, tasks)], tasks).plans] == counts
+        plans = searched([near, robot(40, tasks)], tasks).plans
+        assert [len(plan.tasks) for plan in plans] == counts
 
 
 @pytest.mark.parametrize('terms, load, chosen', [

@@ -171,7 +171,8 @@ class Problem:
         self.robots, self._queues = robots, queues
         self._chosen = _some(chosen, np.diff(queues.first), len(robots))
         self.lanes = [queues.lanes[lane] for lane in self._chosen.tolist()]
-        self.times_s, self.able_s = pair_times(robots, self.lanes, queues.pick_nodes, travel, reach)
+        self.times_s, self.able_s = pair_times(
+            robots, self.lanes, queues.pick_nodes, travel, reach)
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())
 

@@ -29,6 +29,7 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 _ROBOTS_MAX = 128    # further busy robots are left out
 _ORDERS_PER_ROBOT, _ORDERS_MAX = 12, 256
 _TRIES_PER_ORDER, _TRIES_MAX = 40, 60  # that a new order earns, and of one planning
+_INSERTED = 32       # tasks that a planning inserts even if its time is up
 _NEAREST = 4         # tasks that each planning tries to move to an idle robot
 _IDLE_PERIOD_S, _BUSY_PERIOD_S = 1.0, 3.0  # between plannings, with and without idle robots
 
@@ -54,7 +55,8 @@ class Planner:
         self._takeovers, self._rng = Takeovers(fleet.view, busy), Random(0)
         self.planned: Dict[str, Planned] = {}
         self._nearest_idle: Dict[str, Tuple[str, float]] = {}  # by order id; with its travel time
-        self._tries = 0
+        self._tries = self._turn = 0
+        self._is_learning = False  # whether some orders still lack their route searches
         self._planned_s = -inf
         self._situation: Hashable = None
 
@@ -85,7 +87,7 @@ class Planner:
             plans = self._solve(*problem, before, has_time)
             matches = self._matches(problem[0], plans, before)
             self._keep(problem[0], plans)
-        is_settled = not (matches.starts or matches.moves or is_again)
+        is_settled = not (matches.starts or matches.moves or is_again or self._is_learning)
         self._situation = self._situation_of(idle) if is_settled else None
         return matches
 
@@ -95,19 +97,18 @@ class Planner:
         """
         Return what there is to plan, and the order that some idle robots begin their plans with.
 
-        That is the most urgent orders. If there are more, or their routes are still to be
-        searched, each idle robot adds the best one of all for itself.
+        That is the most urgent orders. If there are more, each idle robot adds the best one of all
+        for itself. So do a few idle robots while the orders' routes are still being searched.
         """
-        view, live, robots = self._view, self._view.state.live, len(idle) + len(busy)
-        waiting = len(queues.bonus_s)
-        urgent = [order_id for order_id in queues.most_urgent(
-            min(_ORDERS_MAX, _ORDERS_PER_ROBOT * robots)) if order_id not in self.planned]
-        orders = self._tasks.learn([live[one] for one in (*own_s, *urgent)], len(view.state.robots))
+        view, live, waiting = self._view, self._view.state.live, len(queues.bonus_s)
+        window = min(_ORDERS_MAX, _ORDERS_PER_ROBOT * (len(idle) + len(busy)))
+        urgent = [one for one in queues.most_urgent(window) if one not in self.planned]
+        searches = view.parts.travel.routes.searches_for(len(view.state.robots))
+        orders = self._tasks.learn([live[one] for one in (*own_s, *urgent)], searches)
+        self._is_learning = len(orders) < len(own_s) + len(urgent)
         firsts: Dict[str, str] = {}
-        if idle and len(self.planned) + sum(not order.robot for order in orders) < waiting:
-            problem = Problem(idle, queues, view.parts.travel, view)
-            firsts = {idle[row].name: order_id for row, _, order_id in problem.solve(
-                hungarian, problem.able_s, has_time) if order_id not in self.planned}
+        if idle and (waiting > window or self._is_learning and len(idle) <= searches):
+            firsts = self._best_of_all(idle, queues, searches, has_time)
             known = {order.order_id for order in orders}
             orders += [live[order_id] for order_id in firsts.values() if order_id not in known]
         if not orders:
@@ -115,6 +116,16 @@ class Planner:
         unplanned = max(0, waiting - len(orders)) / len(view.state.robots)
         return PlanProblem(self._fleet, self._tasks, idle, busy, orders, own_s,
                            travel_weight(load, unplanned)), firsts
+
+    def _best_of_all(self, idle: Sequence[Candidate], queues: Queues, searches: int,
+                     has_time: Callable[[], bool]) -> Dict[str, str]:
+        """Return an order for some idle robots. Each needs a search, so many take turns."""
+        if len(idle) > searches:
+            self._turn = (self._turn + searches) % len(idle)
+            idle = [*idle[self._turn:], *idle[:self._turn]][:searches]
+        problem = Problem(idle, queues, self._view.parts.travel, self._view)
+        pairs = problem.solve(hungarian, problem.able_s, has_time)
+        return {idle[row].name: one for row, _, one in pairs if one not in self.planned}
 
     def _solve(self, problem: PlanProblem, firsts: Dict[str, str], before: Dict[str, Planned],
                has_time: Callable[[], bool]) -> List[Plan]:
@@ -146,9 +157,10 @@ class Planner:
         search = Search(robots, tasks, first_s, self._rng)
         for row, robot in enumerate(robots):
             search.resume(row, queues.get(robot.name, ()))
+        inserted = 0
         for task in tasks:
-            if not search.has(task) and (task.is_begun or has_time()):
-                search.insert(task)
+            if not search.has(task) and (task.is_begun or inserted < _INSERTED or has_time()):
+                inserted += search.insert(task)
         # What is about to begin cannot be undone, so it is looked at first.
         for row in range(min(problem.idle, _TRIES_MAX)):
             for task in (*search.plans[row].tasks[:1], *search.nearest(row, _NEAREST)):
@@ -169,7 +181,8 @@ class Planner:
                                if plan.tasks and not plan.tasks[0].is_begun], [])
         if not heads:
             return matches
-        columns = np.array([heads[row].column if row in heads else -1 for row in range(len(names))])
+        columns = np.full(len(names), -1)
+        columns[list(heads)] = [task.column for task in heads.values()]
         reasons = Reasons(names, problem.times_s[:problem.idle], columns,
                           {row: task.order_id for row, task in heads.items()})
         for row, task in heads.items():

@@ -73,7 +73,8 @@ class Search:
         tasks = [task for task in tasks if task in row_of]
         for row in {self._row_of.pop(task): None for task in tasks}:
             plan = plans[row]
-            self.plans[row] = Plan(plan.robot, tuple(one for one in plan.tasks if one not in tasks))
+            kept = tuple(one for one in plan.tasks if one not in tasks)
+            self.plans[row] = Plan(plan.robot, kept)
         is_whole = all(self.insert(task) for task in tasks)
         gain = sum([old.cost - new.cost for old, new in zip(plans, self.plans) if old is not new])
         if not (is_whole and gain > _LEAST_GAIN):

@@ -38,13 +38,13 @@ _COMMANDS_S = 2.0  # what the commands of a stop add to its time
 class _Way(NamedTuple):
     """The driving times of an order as of a log entry; see `Task`."""
 
-    index: int
+    log_index: int
     lane: Lane
     goals: Nodes
     reach_s: Sequence[float]
+    nodes: Sequence[int]  # of its stops
     drive_s: float
-    stops: int
-    end: int
+    is_exact: bool        # otherwise `drive_s` is an upper bound
 
 
 class Tasks:
@@ -57,16 +57,23 @@ class Tasks:
         self._ways: Dict[str, _Way] = {}
         self._searches = 0
 
-    def learn(self, orders: Sequence[OrderRecord], robots: int) -> List[OrderRecord]:
-        """Search for some orders in turn, and forget the others; return those that are known."""
-        before, self._ways, self._searches = self._ways, {}, self._routes.searches_for(robots)
+    def learn(self, orders: Sequence[OrderRecord], searches: int) -> List[OrderRecord]:
+        """
+        Search for some orders in turn, and forget the others; return those that can be planned.
+
+        The way to each first stop comes first, since it decides which robot goes.
+        """
+        before, self._ways, self._searches = self._ways, {}, searches
         for order in orders:
             way = before.get(order.order_id)
-            if way is None or way.index != order.index or way.lane.pick:
+            if way is None or way.log_index != order.index or way.lane.pick:
                 with WorkingOn(order):
                     way = self._way(order, way)
             if way is not None:
                 self._ways[order.order_id] = way
+        for order_id, way in self._ways.items():
+            if not way.is_exact:
+                self._ways[order_id] = self._with_drive(way)
         return [order for order in orders if order.order_id in self._ways]
 
     def lane(self, order: OrderRecord) -> Lane:
@@ -85,27 +92,34 @@ class Tasks:
         for column, (order, weight, due_s) in enumerate(zip(orders, weights.tolist(),
                                                             dues_s.tolist())):
             way = self._ways.get(order.order_id) or self._rough_way(order)
-            stay_s = max(stop_s * way.stops, order.appointment_s - now_s - way.drive_s)
-            tasks.append(Task(order.order_id, column, way.reach_s, way.drive_s, stay_s, way.end,
+            stay_s = max(stop_s * max(1, len(way.nodes)),
+                         order.appointment_s - now_s - way.drive_s)
+            end = way.nodes[-1] if way.nodes else ANYWHERE
+            tasks.append(Task(order.order_id, column, way.reach_s, way.drive_s, stay_s, end,
                               weight, travel_weight * min(weight, 1.0), due_s, bool(order.robot)))
         return tasks
 
     def _way(self, order: OrderRecord, last: Optional[_Way]) -> Optional[_Way]:
         """Return the way of an order, or None if there are no searches left for it."""
-        lane, nodes = self._starts.lane_of(order), self._starts.nodes_of(order)
+        lane = self._starts.lane_of(order) if order.robot else self.lane(order)
         goals = lane.goals(self._queue.backlog.pick_nodes)
-        if last is not None and (last.index, last.goals) == (order.index, goals):
+        if last is not None and (last.log_index, last.goals) == (order.index, goals):
             return last
         reach_s = self._table(goals)
         if reach_s is None:
             return last
-        drive_s = 0.0
-        for start, goal in zip(nodes, nodes[1:]):
-            if (table := self._table((goal,))) is None:
-                return last
-            drive_s += min(table.item(start), self._routes.longest_s)
-        return _Way(order.index, lane, goals, reach_s.data, drive_s, max(1, len(nodes)),
-                    nodes[-1] if nodes else ANYWHERE)
+        nodes = self._starts.nodes_of(order)
+        return _Way(order.index, lane, goals, reach_s.data, nodes, 0.0, False)
+
+    def _with_drive(self, way: _Way) -> _Way:
+        """Return a way with its driving time, which is exact if the searches last."""
+        routes, drive_s, is_exact = self._routes, 0.0, True
+        for start, goal in zip(way.nodes, way.nodes[1:]):
+            table = self._table((goal,))
+            is_exact &= table is not None
+            drive_s += min(routes.at_most_s(start, goal) if table is None else table.item(start),
+                           routes.longest_s)
+        return way._replace(drive_s=drive_s, is_exact=is_exact)
 
     def _table(self, goals: Nodes) -> Optional[np.ndarray]:
         if not goals:
@@ -118,11 +132,9 @@ class Tasks:
 
     def _rough_way(self, order: OrderRecord) -> _Way:
         """Return upper bounds, with which an order stays the next one of its idle robot."""
-        nodes = self._starts.nodes_of(order)
-        reach_s = self._everywhere(self._routes.longest_s)
-        return _Way(order.index, self.lane(order), (), reach_s.data,
-                    sum(map(self._routes.at_most_s, nodes, nodes[1:])), max(1, len(nodes)),
-                    nodes[-1] if nodes else ANYWHERE)
+        reach_s, nodes = self._everywhere(self._routes.longest_s), self._starts.nodes_of(order)
+        return self._with_drive(
+            _Way(order.index, self.lane(order), (), reach_s.data, nodes, 0.0, False))
 
     def _everywhere(self, time_s: float) -> np.ndarray:
         return np.broadcast_to(time_s, self._view.site.node_count)
@@ -135,7 +147,8 @@ def travel_weight(load: float, unplanned: float = 0.0) -> float:
     It keeps a robot from later orders. load: the smoothed share of robots that work. unplanned:
     the waiting orders that are in no plan, for each robot.
     """
-    return min(_TRAVEL_WEIGHT_MAX, float(np.interp(load, _LOADS, (0.0, TRAVEL_WEIGHT))) + unplanned)
+    by_load = float(np.interp(load, _LOADS, (0.0, TRAVEL_WEIGHT)))
+    return min(_TRAVEL_WEIGHT_MAX, by_load + unplanned)
 
 
 def weights_of(priorities: np.ndarray, ages_s: np.ndarray) -> np.ndarray:
