@@ -60,11 +60,12 @@ def test_a_slow_charger_fills_a_small_battery():
            expect=[{'robot': 'r001', 'battery_above': 0.26, 'by_s': 40}])
 
 
-def test_a_loaded_robot_with_a_large_battery_delivers_before_it_queues_for_a_charger():
+@pytest.mark.parametrize('drive_h', [0.6, pytest.param(8, marks=slow)])
+def test_a_loaded_robot_above_its_reserve_delivers_before_it_queues_for_a_charger(drive_h):
     passes(hall(c='b1', p1='b0', p2='b2', p3='b3', s1='t4', s2='t0'), {
         'r1': {'at': 's1', 'battery': 0.14}, 'r2': {'at': 'c', 'battery': 0.12},
         'r3': {'at': 'p1', 'battery': 0.13}, 'r4': {'at': 'p2', 'battery': 0.13}},
-        drive_h=8, world={'pick_s': 1}, step_s=0.1, duration_s=60,
+        drive_h=drive_h, world={'pick_s': 1}, step_s=0.1, duration_s=60,
         events=[{'at_s': 2, 'for_s': 10, 'block': 't3'}],
         orders=[move('o', 's1', 's2', robot='r1')])
 

@@ -3,10 +3,10 @@
 """
 Keeps batteries from running empty: takes robots off their orders in time, and has them charge.
 
-A robot is recalled when it could no longer finish its leg, reach a charger and queue there. It
-does not matter what it waits for. Before the pick its order is released for any robot. After the
-pick it keeps order and load, charges, and continues. A pick, a drop or an action that must not be
-repeated is never interrupted.
+Before the pick, a robot is recalled when it could no longer finish its leg, reach a charger and
+queue there; its order is released for any robot. After the pick it delivers first, unless that
+would take its reserve. Then it keeps order and load, charges, and continues. It does not matter
+what it waits for. A pick, a drop or an action that must not be repeated is never interrupted.
 """
 
 from math import inf
@@ -30,9 +30,6 @@ _WATCH_ROUNDS = 8    # a large fleet gets more at once, so that all are seen in 
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
-# A loaded robot delivers before it queues for a charger if its leg costs less than this share of
-# its charge. A parked one needs the smaller share to resume, so that the decision does not flip.
-_CHEAP_TO_GO_ON, _CHEAP_TO_RESUME = 0.05, 0.035
 
 
 class EnergyManager:
@@ -155,19 +152,11 @@ class EnergyManager:
             self._moved_s[name] = self._view.now_s
         if report.battery >= _NEARLY_FULL and not self._view.consumption(name).is_measured:
             needs /= UNMEASURED
-        keeps = self._reserve
-        if report.battery < _NEARLY_FULL and not self._is_cheap(order, needs, _CHEAP_TO_GO_ON):
-            keeps += forecast.queueing(name)
+        keeps = self._keeps(order)
         if self._view.is_dense:  # every trip has waits, and a recall wastes all robots' moves
             return report.battery < needs + keeps * 0.3
         is_waiting = self._view.now_s - self._moved_s[name] >= _STANDS_S
         return report.battery < needs + keeps * (0.9 if is_waiting else 0.4)
-
-    def _is_cheap(self, order: OrderRecord, leg: float, share: float) -> bool:
-        """Return whether a loaded robot's leg costs too little to matter in a charger's queue."""
-        battery = self._view.battery(order.robot)
-        return bool(order.state in saga.CARRYING and battery > self._reserve
-                    and leg < share * battery)
 
     def _recall(self, order: OrderRecord) -> List[object]:
         forecast, name = self._forecast, order.robot
@@ -199,17 +188,22 @@ class EnergyManager:
         self.loaded.pop(name, None)
         if not self._view.is_working(name) or not forecast.chargers_of(name):
             return
-        enough = needs = self._needs(self._state.live[record.order_id])
-        if record.parking in forecast.node_at and not forecast.health.is_failing(name):
-            enough = max(enough, self._view.config.charge_enough)
+        needs = self._needs(self._state.live[record.order_id])
+        is_charging = record.parking in forecast.node_at and not forecast.health.is_failing(name)
+        enough = max(needs, self._view.config.charge_enough) if is_charging else (
+            needs - _HYSTERESIS)
         if self._view.battery(name) < enough and not forecast.is_full(name):
             self.loaded[name] = needs
 
+    def _keeps(self, order: OrderRecord) -> float:
+        """Return what a robot is to have left at a charger; with a load, only its reserve."""
+        if order.state in saga.CARRYING or self._view.battery(order.robot) >= _NEARLY_FULL:
+            return float(self._reserve)
+        return float(self._reserve + self._forecast.queueing(order.robot))
+
     def _needs(self, order: OrderRecord) -> float:
-        leg = self._forecast.for_leg(order)
-        if self._is_cheap(order, leg, _CHEAP_TO_RESUME):
-            return float(leg + self._reserve)
-        return float(leg + self._reserve + self._forecast.queueing(order.robot) + _HYSTERESIS)
+        """Return the charge that a recalled robot is to reach."""
+        return self._forecast.for_leg(order) + self._keeps(order) + _HYSTERESIS
 
     def waits(self) -> List[Tuple[str, str]]:
         """Return (robot, its charger or '') for the robots that charge or wait for a charger."""
