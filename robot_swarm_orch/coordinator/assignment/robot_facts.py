@@ -149,8 +149,9 @@ class RobotFacts:
         return self._running
 
     def report(self, robot: str) -> Optional[Report]:
-        """Return a robot's newest report."""
-        return self._reports.report_of(self.state.keeper.numbers[robot])
+        """Return a robot's newest report, with the estimated charge if its reading is behind."""
+        report = self._reports.report_of(self.state.keeper.numbers[robot])
+        return report and self.batteries.with_estimate(report)
 
     def battery(self, robot: str) -> float:
         """Return a robot's charge; NaN if unknown."""

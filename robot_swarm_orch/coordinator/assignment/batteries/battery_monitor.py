@@ -7,10 +7,12 @@ Estimates that differ much from what the log has are recorded there. They are hi
 without them starts from the configuration and measures again.
 """
 
-from math import inf
-from typing import Dict, List
+from dataclasses import replace
+from math import inf, isnan
+from typing import Dict, List, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.coordinator.assignment.batteries.charge_gauge import ChargeGauge
 from robot_swarm_orch.coordinator.assignment.batteries.charger_health import ChargerHealth
 from robot_swarm_orch.coordinator.assignment.batteries.consumption import (
     configured, Consumption, ConsumptionMeter)
@@ -32,6 +34,9 @@ class BatteryMonitor:
         self._state, self._speed_mps = state, robot.speed_mps
         self._configured = configured(robot)
         self._meters: Dict[str, ConsumptionMeter] = {}
+        self._gauges: Dict[str, ChargeGauge] = {}
+        self._charge_rate = 0.0  # the latest that any gauge has measured
+        self._estimated: Dict[str, Tuple[Report, Report]] = {}  # as received, and as estimated
         self._record_s = -inf
         self.chargers = ChargerHealth(now_s, state.energy_hints.failed_chargers)
         self.change_site(site)
@@ -49,6 +54,7 @@ class BatteryMonitor:
             charger = self._charger_at.get(report.held[0], '')
         if name not in self._meters:
             self._meters[name] = ConsumptionMeter(self._recorded(name), self._speed_mps)
+            self._gauges[name] = ChargeGauge()
         meter, pace = self._meters[name], self._meters[name].consumption.pace
         meter.receive(now_s, report, self._site, bool(charger))
         if meter.consumption.pace != pace and (kind := self._site.kind_of_robot(name)):
@@ -58,6 +64,27 @@ class BatteryMonitor:
         self.chargers.receive(now_s, name, charger if report.goal < 0 else '', report.battery)
         if charger and DOCK_FAILED in report.errors:
             self.chargers.note_docking_failure(now_s, name)
+        self._estimate(now_s, report, meter.consumption, bool(charger) and report.goal < 0)
+
+    def _estimate(self, now_s: float, report: Report, use: Consumption, is_docked: bool) -> None:
+        """Follow the charge between readings; too high an estimate would empty the battery."""
+        gauge = self._gauges[report.robot]
+        known, gain = gauge.rate, 0.0
+        if is_docked and self.chargers.is_failing(report.robot):
+            gauge.discard_gain()
+        elif is_docked:  # any charger is at least as fast as driving drains
+            gain = max(use.drive, self._charge_rate if known is None else known)
+        is_moving = abs(report.speed_mps) > STILL_MPS
+        gauge.receive(now_s, report.battery, use.drive if is_moving else use.rest, use.drive, gain)
+        if gauge.rate and gauge.rate != known:
+            self._charge_rate = gauge.rate
+        if gauge.charge != report.battery and not isnan(gauge.charge) and self._charger_at:
+            self._estimated[report.robot] = report, replace(report, battery=gauge.charge)
+
+    def with_estimate(self, report: Report) -> Report:
+        """Return a robot's newest report with the estimated charge, and any other as it is."""
+        pair = self._estimated.get(report.robot)
+        return pair[1] if pair and pair[0] is report else report
 
     def consumption(self, robot: str) -> Consumption:
         """Return the best estimate of what a robot uses."""
