@@ -122,6 +122,13 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     if limited and all(map(site.is_in_area, parks)):
         found.append(f'there is no parking place outside the area {limited[0]}: idle robots stay '
                      'in it and count toward its limit')
+    for area in site.areas:
+        inside = [name for name in site.chargers if site.places[name].node in area.nodes]
+        if inside and area.name in limited:
+            found.append(f'the area {area.name} admits only {counted(area.robots_max, "robot")} '
+                         f'and has {counted(len(inside), "charger")} (such as {inside[0]}): a '
+                         'charging robot counts toward the limit and has to leave for others, '
+                         'so keep chargers outside')
     bare = [site.node_names[node] for node in site.stubs if site.place_at(node) is None]
     if bare:
         found.append(f'{counted(len(bare), "dead end")} without a place (such as {bare[0]}): '

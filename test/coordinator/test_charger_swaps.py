@@ -3,8 +3,12 @@
 """Which charger a low robot takes, and who makes room or waits for it."""
 
 import pytest
+from robot_swarm_orch.coordinator.assignment.batteries.charging import plan_charging
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.site import load_site
+from view_rig import View
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -68,3 +72,19 @@ def test_a_dense_site_runs_orders_side_by_side_unless_a_robot_is_nearly_empty(
         'coordinator': {'look_ahead_s': 0}, 'duration_s': 3,
         'orders': [{'kind': 'go', 'drop': place, 'at_s': 1} for place in 'ab']}))
     assert sum(bool(order.robot) for order in run.finish().orders) == begun
+
+
+@pytest.mark.parametrize('battery, is_sent', [(0.25, False), (0.05, True)])
+def test_on_a_crowded_site_only_a_very_low_robot_sets_out_while_an_order_runs(battery, is_sent):
+    site = load_site({
+        'name': 'grid',
+        'nodes': {f'n{x}{y}': [3 * x, 3 * y] for x in range(3) for y in range(2)},
+        'edges': [*([f'n{x}0', f'n{x}1'] for x in range(3)),
+                  *([f'n{x}{y}', f'n{x + 1}{y}'] for x in range(2) for y in range(2))],
+        'places': {'dock': ['charger', 'n20']}})
+    view = View(site, map(site.node_named, ('n00', 'n01', 'n11', 'n10')), [battery, 1, 1, 1])
+    forecast = Forecast(view)
+    forecast.update()
+    assert plan_charging(forecast, ['r0'], {}).to_charge
+    view.state.engaged.add('order of another robot')
+    assert bool(plan_charging(forecast, ['r0'], {}).to_charge) == is_sent

@@ -13,6 +13,7 @@ from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.state.records import OpenCommand
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.maps.report import hints
 from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
@@ -158,6 +159,34 @@ def test_one_that_has_enough_makes_room_for_an_order_to_charge_and_one_that_has_
             'r0': ''}
         assert not planned(site, [0.4] * len(at), at, wanted=wanted).leaving
     assert not planned(site, [0.7], at[:1], wanted=('',)).leaving  # another charger is free
+
+
+def with_area(*area):
+    """Return a corridor with a near and a far charger, in which some nodes admit one robot."""
+    return load_site({
+        'name': 'corridor', 'edges': [*(['c', node] for node in 'abd'), ['d', 'e'], ['d', 'f']],
+        'nodes': {'a': [0, 0], 'b': [3, 3], 'c': [3, 0], 'd': [6, 0], 'e': [6, 3], 'f': [20, 0]},
+        'places': {'near': ['charger', 'e'], 'far': ['charger', 'f']},
+        'areas': {'narrow': {'nodes': list(area), 'robots_max': 1}}})
+
+
+@pytest.mark.parametrize('battery, charger', [(0.2, 'far'), (0.05, 'near')])
+def test_only_a_very_low_robot_prefers_a_near_charger_in_a_limited_area(battery, charger):
+    site = with_area('e')
+    assert planned(site, [battery], [site.node_named('a')]).to_charge == {'r0': charger}
+
+
+@pytest.mark.parametrize('battery, sent', [(0.05, {'r0'}), (0.15, {'r0', 'r1'})])
+def test_a_very_low_robot_passes_a_limited_area_before_a_fuller_one_sets_out(battery, sent):
+    site = with_area('d')
+    plan = planned(site, [battery, 0.2], [site.node_named(node) for node in 'ab'])
+    assert set(plan.to_charge) == sent and plan.busy == {'r0', 'r1'}
+
+
+@pytest.mark.parametrize('area, warns', [('e', True), ('d', False)])
+def test_the_map_check_points_out_a_charger_in_a_limited_area(area, warns):
+    assert any('narrow admits only 1 robot and has 1 charger (such as near)' in hint
+               for hint in hints(with_area(area))) == warns
 
 
 def test_what_a_robot_may_still_drive_ends_where_the_reserve_begins():

@@ -9,6 +9,8 @@ import pytest
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.sites.energy import with_energy_conflicts
+from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.sim.world import REST_SHARE
 import yaml
 
@@ -42,6 +44,18 @@ def stays(track, place='charger'):
 @pytest.mark.parametrize('name', sorted(path.stem for path in FOLDER.glob('*.yaml')))
 def test_orders_are_done_and_batteries_last(name):
     passed(scenario(name))
+
+
+@ROTATION
+@pytest.mark.parametrize('name', sorted(path.stem for path in FOLDER.glob('long/*.yaml')))
+def test_orders_are_done_and_batteries_last_in_a_long_run(name):
+    passed(scenario(f'long/{name}'))
+
+
+@ROTATION
+@pytest.mark.parametrize('seed', [22656, 771116], ids=['closure', 'rare_reports'])
+def test_low_vehicles_that_share_a_limited_area_do_not_run_empty(seed):
+    passed({**with_energy_conflicts(generate(seed)).scenario, 'checks': 'liveness'})
 
 
 @pytest.mark.parametrize('name', ['charger_needed_to_pass',

@@ -7,8 +7,10 @@ A robot for which nothing is foreseen (`demand.py`) parks at the nearest place.
 """
 
 from functools import cache
+from typing import Collection
 
 import numpy as np
+from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.energy import DETOUR
 from robot_swarm_orch.coordinator.assignment.demand import foreseen
 from robot_swarm_orch.coordinator.assignment.evacuation import floor_of, name_at, way_to_refuge
@@ -67,8 +69,7 @@ def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load
         ranked = [choice[-1] for choice in sorted(
             (not site.is_assigned(place.name, name), site.is_in_area(place.node), cost, place.name)
             for place, cost in zip(able, costs))]
-        if should_stay and name not in leaving and not gone and should_stay(
-                name, site.places[ranked[0]].node):
+        if should_stay and not gone and should_stay(name, site.places[ranked[0]].node):
             continue
         best = plugins.choose('parking_chooser', name, ranked) if plugins else ranked[0]
         if not best:
@@ -110,6 +111,15 @@ def aside(view, name, taken=(), successor='', avoided=frozenset(), is_urgent=Fal
                  if node not in nodes | traps and node not in site.guards
                  and not site.deep_lane_at(node)),
                 here if view.state.robots[name].parking and here not in kept else '')
+
+
+def own_node(view: Availability, name: str, taken: Collection[str]) -> str:
+    """Return the name of a robot's own node if it may stay there, else ''."""
+    site, node = view.site, view.node(name)
+    kept = {*taken, *(record.parking for record in view.state.robots.values())}
+    is_barred = (node in site.guards or node in site.escape or site.is_in_area(node)
+                 or site.deep_lane_at(node) or name_at(site, node) in kept)
+    return '' if is_barred else str(name_at(site, node))
 
 
 def _free(view, names, taken):

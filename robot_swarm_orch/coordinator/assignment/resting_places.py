@@ -36,7 +36,7 @@ def update_intents(forecast: Forecast, plan: ChargingPlan) -> None:
         if intent is None or intent.node != node:
             # A robot that frees a charger for a very low one is as urgent, until it has arrived.
             successor = plan.leaving.get(name)
-            intent = Intent(node, is_urgent=bool(successor and _is_very_low(forecast, successor)))
+            intent = Intent(node, is_urgent=bool(successor and forecast.is_very_low(successor)))
         intent.is_sent, intent.stays_below = record.open is not None, 0.0
         intent.is_urgent &= intent.is_sent
         intent.must_charge = node in forecast.charger_at and not forecast.is_full(name) and (
@@ -55,7 +55,7 @@ def _protect(forecast: Forecast, charging: Mapping[str, Intent], has_queue: bool
     view = forecast.view
     emptiest = min((name for name, intent in charging.items()
                     if intent.is_sent and view.node(name) != intent.node
-                    and view.is_working(name) and _is_very_low(forecast, name)),
+                    and view.is_working(name) and forecast.is_very_low(name)),
                    key=view.battery, default='')
     for name, intent in charging.items():
         least = _stays_below(forecast, name, intent)
@@ -101,20 +101,9 @@ def _place_of(forecast: Forecast, name: str, intent: Optional[Intent],
     return node if node in forecast.charger_at and node not in kept else None
 
 
-def _least(forecast: Forecast, name: str) -> float:
-    """Return the least charge with which a robot can make way, and keep half or its reserve."""
-    cost, reserve = forecast.making_way(name), float(forecast.view.config.battery_reserve)
-    return max(reserve, cost + min(cost, reserve))
-
-
-def _is_very_low(forecast: Forecast, name: str) -> bool:
-    view = forecast.view
-    return bool(view.battery(name) < min(_least(forecast, name), view.config.charge_below))
-
-
 def _stays_below(forecast: Forecast, name: str, intent: Intent) -> float:
     config = forecast.view.config
     # Orders need not wait for a robot that is no longer low; other idle robots do.
     enough = config.charge_below if forecast.view.state.engaged else config.charge_enough
     regained = min(intent.left_with, enough) + intent.lost if intent.must_regain else 0.0
-    return float(min(max(_least(forecast, name), regained), config.charge_enough))
+    return float(min(max(forecast.least(name), regained), config.charge_enough))

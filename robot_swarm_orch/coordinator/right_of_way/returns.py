@@ -4,7 +4,8 @@
 Decides when a robot that has made way may return to its place (`coordinator/intents.py`).
 
 It waits until the robots that were under way when it left no longer need its way back. Were it
-sent back sooner, it would take the room that it has just made, and be moved again for ever.
+sent back sooner, it would take the room that it has just made, and be moved again for ever. In a
+limited area it also waits for the orders that have begun since, unless it is very low.
 """
 
 from dataclasses import dataclass
@@ -100,6 +101,8 @@ class Returns:
                 del passers[other]
         if self._making_way.involves(robot) or any(self._ahead(robot, True)):
             return False
+        if not intent.is_urgent and self._is_area_needed(now_s, robot, intent.node):
+            return False
         way = self._way_back(robot, intent.node)
         if passers and way.isdisjoint(being_cleared()):
             absence.passers = {other: goals for other, goals in passers.items()
@@ -108,6 +111,14 @@ class Returns:
         owner = self._situation.keeper.owner
         return not absence.passers and (
             intent.must_charge or all(owner.get(node, robot) == robot for node in way))
+
+    def _is_area_needed(self, now_s: float, robot: int, place: int) -> bool:
+        """Return whether any order, however new, needs a robot's room in the area of its place."""
+        area = self._full_areas(robot, {place})
+        return bool(area) and any(
+            other not in self._situation.intents and self._is_busy(now_s, other)
+            and now_s - request.active_s < _PATIENCE_S and self._needs(other, True, area)
+            for other, request in self._requests.items())
 
     def _is_busy(self, now_s: float, robot: int) -> bool:
         """Return whether a robot drives to a goal, or works for an order."""
@@ -130,8 +141,12 @@ class Returns:
         site, start = self._situation.site, self._situation.position(robot)
         way = {place}.union(*(site.lock_set(*lane) for lane in (
             self._situation.obstructions.open_to(robot).route(start, place))))
-        owner = self._situation.keeper.owner
-        return frozenset(way).union(*(
+        return self._full_areas(robot, way).union(way)
+
+    def _full_areas(self, robot: int, way: Set[int]) -> FrozenSet[int]:
+        """Return the nodes of the areas on a way in which a robot would take the last room."""
+        site, owner = self._situation.site, self._situation.keeper.owner
+        return frozenset[int]().union(*(
             area.nodes for area in site.areas if not area.nodes.isdisjoint(way) and (
                 0 < area.robots_max <= 1 + len({*map(owner.get, area.nodes)} - {None, robot}))))
 

@@ -166,6 +166,7 @@ class _Round:
                 self._plan.busy.add(name)
             elif not self._send(name, self._jammed):  # so that traffic control makes way for it
                 self._plan.waiting.append(name)
+        self._leave_areas()
         self._make_room_for_orders(wanted)
         if not wanted and not self._plan.waiting:
             failed = self._forecast.health.failed
@@ -180,6 +181,25 @@ class _Round:
             if not self._hold(name, low) and self._is_low(name, low):
                 (needy if self._forecast.chargers_of(name) else self._plan.cut_off).append(name)
         return needy
+
+    def _leave_areas(self) -> None:
+        """Give robots that had to make way in a limited area free chargers elsewhere."""
+        forecast, view = self._forecast, self._view
+        for charger, robot in list(self._holders.items()):
+            intent = view.intent(robot)
+            if (intent is None or intent.stage is Stage.SETTLED or robot not in self._plan.busy
+                    or not forecast.is_in_the_way(robot, charger)):
+                continue
+            here = self._charger_at.get(view.node(robot), '')
+            is_free = here and not (here in self._holders or self._is_kept(here)
+                                    or self._state.slots.aims_at(here))
+            better = forecast.best(robot, [charger, *self._free, *[here] * bool(is_free)])
+            if not better or forecast.is_in_the_way(robot, better):
+                continue
+            if view.may_return(robot) or not forecast.areas_to(robot, better):
+                self._plan.to_charge[robot] = better
+                self._free = [name for name in self._free if name != better]
+                del self._holders[charger]
 
     def _top_up(self, robots: Sequence[str]) -> None:
         """Send the emptiest robots to spare chargers, or have one vacated for them."""
@@ -279,9 +299,21 @@ class _Round:
             'charger_chooser', robot, ranked)
         if charger:  # otherwise the plugin decides in the next round
             chargers.remove(charger)
-            self._plan.to_charge[robot] = charger
+            if not self._would_delay_emptier(robot, charger):
+                self._plan.to_charge[robot] = charger
         self._plan.busy.add(robot)
         return True
+
+    def _would_delay_emptier(self, robot: str, charger: str) -> bool:
+        """Return whether an emptier, very low robot has yet to pass a limited area on the way."""
+        forecast, view = self._forecast, self._view
+        areas = forecast.areas_to(robot, charger)
+        sent = {**{holder: name for name, holder in self._holders.items()}, **self._plan.to_charge}
+        return bool(areas) and any(
+            0.0 < view.battery(other) < view.battery(robot) and forecast.is_very_low(other)
+            and view.node(other) != forecast.node_at[goal]
+            and not areas.isdisjoint(forecast.areas_to(other, goal))
+            for other, goal in sent.items())
 
     def _gains_by_swap(self, robot: str) -> bool:
         """Return whether a charger that its robot can leave is much nearer than any free one."""
@@ -419,6 +451,9 @@ class _CrowdedRound(_Round):
         if self._plan.to_charge or any(
                 battery(other) <= battery(robot) + _USUAL_LEAD for other in driving):
             return []
+        if self._state.engaged and not (
+                self._state.robots[robot].order_id or forecast.is_very_low(robot)):
+            return []  # its trip would move the robot that has an order
         dead = self._view.node(robot) if forecast.health.is_failing(robot) else -1
         ranked = forecast.ranked(robot, [
             name for name in self._free if forecast.node_at[name] != dead])

@@ -7,7 +7,7 @@ All results are charges, where 1 is a full battery.
 """
 
 from math import inf, isnan, nan
-from typing import Dict, List, Sequence
+from typing import Dict, List, Sequence, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability, SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.energy import STOP_S
@@ -35,6 +35,8 @@ class Forecast:
         self.health, self.chargers = view.batteries.chargers, view.site.chargers
         self.node_at = {name: view.site.places[name].node for name in self.chargers}
         self.charger_at = {node: name for name, node in self.node_at.items()}
+        self._limited = [area for area in view.site.areas
+                         if area.robots_max and area.name not in view.site.deep_lanes]
         self._to_charger: Dict[str, float] = {}
         self._chargers_of: Dict[str, Sequence[str]] = {}
         self._queue_s = 0.0
@@ -122,6 +124,26 @@ class Forecast:
         waits = len(self._state.robots) if self._is_dense else 0
         return float(routes.longest_s * use.pace * (2.0 * use.drive + waits * use.rest))
 
+    def least(self, robot: str) -> float:
+        """Return the least charge with which a robot can make way and keep half or its reserve."""
+        cost, reserve = self.making_way(robot), float(self._config.battery_reserve)
+        return max(reserve, cost + min(cost, reserve))
+
+    def is_very_low(self, robot: str) -> bool:
+        """Return whether a robot's charging goes before orders; otherwise it yields to them."""
+        return bool(self.view.battery(robot) < min(self.least(robot), self._config.charge_below))
+
+    def is_in_the_way(self, robot: str, charger: str) -> bool:
+        """Return whether a charger is in a limited area, and a robot can afford to avoid it."""
+        return self._site.is_in_area(self.node_at[charger]) and not self.is_very_low(robot)
+
+    def areas_to(self, robot: str, charger: str) -> Set[str]:
+        """Return the names of the limited areas on a robot's route to a charger."""
+        if not self._limited:
+            return set()
+        route = self.view.routes(robot).route(self.view.node(robot), self.node_at[charger])
+        return {area.name for area in self._limited if not area.nodes.isdisjoint(route)}
+
     def _trip(self, robot: str, by_way_of: Sequence[int]) -> float:
         """Return what a robot needs to visit some nodes and then reach a charger."""
         view, chargers = self.view, self.chargers_of(robot) or self.chargers
@@ -193,8 +215,8 @@ class Forecast:
         Return the chargers among these to which a robot may go, the best first.
 
         That is a failed one that is due for a trial, if the robot could still go on to a working
-        one; otherwise the nearest, its own before shared ones. It waits for a nearer one rather
-        than run empty on the way.
+        one; otherwise the nearest, its own before shared ones, and those that are in the way
+        last. It waits for a nearer one rather than run empty on the way.
         """
         allowed = [name for name in chargers if self.may_use(robot, name)]
         if not allowed:
@@ -213,7 +235,7 @@ class Forecast:
         return sorted(able, key=lambda name: (
             name in working, self.node_at[name] not in rests,
             not self._site.is_assigned(name, robot), not self._site.may_rest_at(name, robot),
-            times_s.item(self.node_at[name]), name))
+            self.is_in_the_way(robot, name), times_s.item(self.node_at[name]), name))
 
     def note_clearing(self, chargers: Sequence[str]) -> List[str]:
         """Take in the chargers that robots are driving off; return those where it takes long."""

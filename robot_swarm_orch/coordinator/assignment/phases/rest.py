@@ -56,12 +56,21 @@ class Rest(Phase):
             view, robots, leaving, latest, plan.spare, round_.load, self.fleet.plugins,
             places.values(), lambda name, node: (
                 name in low and not self.fleet.forecast.affords_detour(name, node)
-                or round_.trips.should_stay(name, node))))
+                or name not in leaving and round_.trips.should_stay(name, node))))
         for name in [name for name in leaving if name not in places][:AT_ONCE]:
             with WorkingOn(name):
-                if place := parking.aside(view, name, places.values(), plan.leaving.get(name, '')):
+                if place := self._aside(name, places.values()):
                     places[name] = place
         return places
+
+    def _aside(self, name: str, taken: Collection[str]) -> str:
+        """Return where a robot stands that has no place; a low one stops rather than drive far."""
+        view, plan = self.view, self.fleet.charging.plan
+        place: str = parking.aside(view, name, taken, plan.leaving.get(name, ''))
+        node = view.site.node_named(place) if name in plan.cut_off else None
+        if node is not None and not self.fleet.forecast.affords_detour(name, node):
+            return parking.own_node(view, name, taken) or place
+        return place
 
     def _returns(self, robots: List[Candidate], excluded: Collection[str],
                  places: Dict[str, str]) -> Dict[str, str]:
