@@ -123,13 +123,27 @@ def test_a_third_of_the_seeds_has_message_loss_and_faults_that_end(population):
     assert {event.action for event in events} == {'kill', 'block', 'pause', 'fail'}
 
 
-def test_the_solo_robot_is_the_slowest_and_may_do_every_order(population):
+def test_the_solo_robot_is_the_slowest_of_the_same_fleet_and_may_do_every_order(population):
     for one, scenario in population:
         if not one.has_faults:
-            solo, = load_scenario(one.solo_scenario()).script.robots
-            assert solo.config.speed_mps == min(
-                robot.config.speed_mps for robot in scenario.script.robots)
-            assert not scenario.site.barred_to(solo.name)
+            solo = one.solo_scenario()
+            assert {**solo, 'orders': []} == {**one.scenario, 'orders': []}
+            name, = {order['robot'] for order in solo['orders']}
+            speeds = {robot.name: robot.config.speed_mps for robot in scenario.script.robots}
+            assert speeds[name] == min(speeds.values()) and not scenario.site.barred_to(name)
+
+
+def test_only_the_comparison_has_ordinary_batteries(monkeypatch):
+    runs = []
+    monkeypatch.setattr(generated_trial, 'load_scenario',
+                        lambda document: runs.append(document) or load_scenario(document))
+    record = run_generated(Generated(1, 'tree', (), False, {
+        **ERRAND, 'robot': {'speed_mps': 1.5, 'battery_drive_h': 0.1},
+        'robots': {'r1': {'at': 'west', 'battery': 0.4}}})).record
+    assert record.solo_ratio == 1.0 and record.battery_min < 0.4
+    assert [(run['robot']['battery_drive_h'], run['robots']['r1']['battery'],
+             run['orders'][0].get('robot')) for run in runs] == [
+        (0.1, 0.4, None), (8.0, 0.6, None), (8.0, 0.6, 'r1')]
 
 
 def test_another_process_generates_the_same_scenarios(population):

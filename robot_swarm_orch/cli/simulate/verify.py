@@ -27,10 +27,10 @@ operator command, and says which features the seeds had.
 With --sites, each seed also generates the site, fleet and orders. It fails on
 a stall, motion without progress, an empty battery, a violated invariant, or a
 fleet that has a parking place or charger for every robot and takes over twice
-as long as one robot alone. With --breakdowns as well, robots die and places
-close for good. Orders that are still possible must be done, the others must
-say why and what to do, and no battery may run empty while a charger is
-reachable.
+as long as with all orders pinned to one robot. With --breakdowns as well,
+robots die and places close for good. Orders that are still possible must be
+done, the others must say why and what to do, and no battery may run empty
+while a charger is reachable.
 
 With --combinations, seeds are the rows of covering arrays over polygon robots,
 VDA 5050, lifts, doors, free zones, docking, place groups, confirmations, site
@@ -134,7 +134,7 @@ def add_verify(verbs) -> None:
     add('--failures', type=Path, metavar='FOLDER',
         help=f'where failed seeds are saved as scenarios (default: {FAILURES})')
     add('--full-solo', action='store_true',
-        help='with --sites: run the single robot to the end, for the exact ratio of times')
+        help='with --sites: run the pinned orders to the end, for the exact ratio of times')
 
 
 def _verify_sites(options: argparse.Namespace) -> int:

@@ -53,6 +53,23 @@ def with_energy_conflicts(generated: Generated) -> Generated:
                    is_at_limit=is_at_limit)
 
 
+def with_ordinary_batteries(generated: Generated) -> Generated:
+    """
+    Return a scenario with the default battery and charger; the same object if it has them.
+
+    A charge then takes an hour, for which the time limit does not allow. So all start with enough.
+    """
+    scenario, drive_h = generated.scenario, RobotConfig.battery_drive_h
+    if scenario['robot'].get('battery_drive_h', drive_h) == drive_h:
+        return generated
+    enough = CoordinatorConfig.charge_enough
+    return replace(generated, scenario={
+        **scenario, 'robot': {**scenario['robot'], 'battery_drive_h': drive_h},
+        'world': {**scenario.get('world', {}), 'charge_hours': WorldOptions.charge_hours},
+        'robots': {name: {**robot, 'battery': max(enough, robot.get('battery', 1.0))}
+                   for name, robot in scenario['robots'].items()}})
+
+
 def _with_charger_in_area(rng: Random, site: Site, scenario: Document) -> Optional[Document]:
     """Limit the robots between a charger and an order's route; None if no such area is valid."""
     starts = {robot['at'] for robot in scenario['robots'].values()}

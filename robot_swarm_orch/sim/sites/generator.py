@@ -48,11 +48,10 @@ class Generated:
         return 'events' in self.scenario
 
     def solo_scenario(self) -> Document:
-        """Return the scenario in which the first robot, which is the slowest, works alone."""
-        name, robot = next(iter(self.scenario['robots'].items()))
-        speed_mps = robot.get('speed_mps', self.scenario['robot']['speed_mps'])
-        return {**self.scenario, 'robots': {name: robot}, 'pallets': {},
-                'robot': {**self.scenario['robot'], 'speed_mps': speed_mps}}
+        """Return the same fleet with all orders pinned to its first robot, the slowest."""
+        name = next(iter(self.scenario['robots']))
+        return {**self.scenario,
+                'orders': [{**order, 'robot': name} for order in self.scenario['orders']]}
 
 
 def family_of(seed: int, family: str = '') -> str:
@@ -128,7 +127,7 @@ def _draw_work(rng: Random, site: Site, robots: Document, speed_mps: float,
     names = list(robots)
     trip_s = longest_trip_s(
         site, {name: robot.get('speed_mps', speed_mps) for name, robot in robots.items()})
-    # Naming a robot would make the comparison with one robot alone meaningless.
+    # Naming a robot would make the comparison with one robot meaningless.
     orders = draw_orders(rng, site, names, may_pin=has_faults)
     events = draw_faults(rng, site, names, trip_s) if has_faults else []
     return draw_settings(rng, site, len(names), speed_mps, trip_s, orders, events)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the generated scenario of one seed, and compares the fleet with one robot alone."""
+"""Runs the generated scenario of one seed, and compares the fleet with one of its robots."""
 
 from dataclasses import dataclass, field
 import gc
@@ -12,7 +12,7 @@ from robot_swarm_orch.sim.scenarios import load_scenario, Result
 from robot_swarm_orch.sim.scenarios.checkers.feature_use import FeatureUse
 from robot_swarm_orch.sim.scenarios.checkers.progress import LeaderSteps
 from robot_swarm_orch.sim.scenarios.running import Run
-from robot_swarm_orch.sim.sites.energy import with_energy_conflicts
+from robot_swarm_orch.sim.sites.energy import with_energy_conflicts, with_ordinary_batteries
 from robot_swarm_orch.sim.sites.generator import generate, Generated
 from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, with_ordinary_day
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
@@ -117,7 +117,17 @@ def _makespan_s(result: Result) -> float:
 
 
 def _compare_with_solo(generated: Generated, fleet: Result, is_full: bool) -> _Solo:
-    scenario, fleet_s = generated.solo_scenario(), _makespan_s(fleet)
+    """
+    Compare a fleet with the same fleet whose orders are all pinned to one robot.
+
+    Both have ordinary batteries: with small ones, the times would measure the queue at a charger.
+    """
+    ordinary = with_ordinary_batteries(generated)
+    if ordinary is not generated:
+        fleet = _run(ordinary.scenario)
+        if not fleet.passed:
+            return _Solo(failure=_failure_of(fleet, 'with ordinary batteries: '))
+    scenario, fleet_s = ordinary.solo_scenario(), _makespan_s(fleet)
     if not is_full:
         scenario = {**scenario, 'duration_s': round(fleet_s + 1.0, 1)}
     solo = _run(scenario)
@@ -130,6 +140,6 @@ def _compare_with_solo(generated: Generated, fleet: Result, is_full: bool) -> _S
     # Robots without a place to rest are in each other's way, whatever a planner does.
     if fleet_s <= limit_s or len(site.parking) + len(site.chargers) < len(fleet.robots):
         return _Solo(ratio)
-    late = _run({**generated.scenario, 'expect': [{'state': 'done', 'by_s': limit_s}]})
+    late = _run({**ordinary.scenario, 'expect': [{'state': 'done', 'by_s': limit_s}]})
     finding = f'the fleet took {fleet_s:.1f} s, one robot alone {solo_s:.1f} s'
     return _Solo(ratio, failure=None if late.passed else _Failure(finding, finding, late))

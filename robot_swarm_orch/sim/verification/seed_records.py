@@ -19,9 +19,9 @@ class SeedRecord:
     """
     The outcome of one seed.
 
-    failure: its first finding, '' if it passed. solo_ratio: the fleet's time over that of one
-    robot alone, None if not compared; only an upper bound if `solo_is_bound`, because the solo run
-    was cut short. stall_share: see `LivenessChecker.longest_share`. counts: what happened
+    failure: its first finding, '' if it passed. solo_ratio: the fleet's time over that with all
+    orders pinned to one robot, None if not compared; only an upper bound if `solo_is_bound`, as
+    that run was cut short. stall_share: see `LivenessChecker.longest_share`. counts: what happened
     in a run with breakdowns, which measures neither stall_share nor leader_step_ms; else empty.
     covered: the pairs of features that a run with combinations has used; else None.
     requests: what happened how often in a run of the random operator; else None.
