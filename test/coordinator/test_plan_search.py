@@ -76,6 +76,18 @@ def test_only_an_ordinary_order_in_a_busy_fleet_waits_to_save_travel(terms, load
     assert ('idle' if idle.tasks else 'busy') == chosen
 
 
+def test_two_robots_exchange_whole_plans_if_no_single_task_is_worth_moving():
+    tasks = [replace(task(column, node, node, travel_weight=3.0), stay_s=0.0)
+             for column, node in enumerate([10] * 6 + [40] * 6)]
+    robots = [robot(35, tasks), robot(5, tasks)]
+    search = Search(robots, tasks, np.array([one.first_s for one in robots]), Random(0))
+    search.resume(0, tasks[:6])
+    search.resume(1, tasks[6:])
+    for _ in range(20):
+        search.improve()
+    assert [plan.gaps[0][2] for plan in search.plans] == [5.0, 5.0]
+
+
 def test_priority_outweighs_any_age():
     rush, old, new = weights_of(np.array([150.0, 100.0, 100.0]), np.array([0.0, 9e6, 0.0]))
     assert rush > 10 * old and old > new == 1.0

@@ -10,7 +10,7 @@ so the same inputs give the same plans. In a large fleet, a task looks only at r
 
 from math import inf
 from random import Random
-from typing import Dict, Iterable, List, Optional, Sequence
+from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.plan.cost import Plan, Robot, Task
@@ -19,6 +19,8 @@ _NEAR = 10         # robots that a task looks at, and as many tasks that it coul
 _MOVED_MAX = 4     # tasks that one try takes out
 _EXCHANGES = 0.3   # the share of tries that exchange the ends of two plans
 _LEAST_GAIN = 1e-6
+
+_Place = Tuple[int, int]  # the row of a plan, and a position in it
 
 
 class Search:
@@ -89,7 +91,11 @@ class Search:
             return
         if rng.random() < _EXCHANGES:
             for other in near:
-                self._exchange_ends(other, task)
+                row, position = self._place_of(other)
+                self._exchange_ends((row, position + 1), self._place_of(task))
+            row = self._row_of[task]
+            for other_row in self._rows_for(self.plans[row].tasks[0]):
+                self._exchange_ends((other_row, 0), (row, 0))
             return
         # A task can follow a nearby one more easily once that has lost its successor.
         moved = [task, *filter(None, (self._next(one) for one in rng.sample(
@@ -98,13 +104,16 @@ class Search:
         rng.shuffle(moved)
         self.relocate(moved)
 
-    def _exchange_ends(self, before: Task, task: Task) -> None:
-        """Let a task and those after it follow another robot's task, if that costs less."""
-        rows = self._row_of[before], self._row_of[task]
+    def _place_of(self, task: Task) -> _Place:
+        row = self._row_of[task]
+        return row, self.plans[row].tasks.index(task)
+
+    def _exchange_ends(self, place: _Place, other_place: _Place) -> None:
+        """Let two robots exchange their tasks from some places on, if that costs less."""
+        rows, (cut, other_cut) = zip(place, other_place)
         if rows[0] == rows[1]:
             return
         one, other = self.plans[rows[0]], self.plans[rows[1]]
-        cut, other_cut = one.tasks.index(before) + 1, other.tasks.index(task)
         plans = (Plan(one.robot, one.tasks[:cut] + other.tasks[other_cut:]),
                  Plan(other.robot, other.tasks[:other_cut] + one.tasks[cut:]))
         if plans[0].cost + plans[1].cost < one.cost + other.cost - _LEAST_GAIN:

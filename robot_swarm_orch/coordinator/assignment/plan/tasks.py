@@ -31,7 +31,7 @@ MARGIN_S = 15.0
 _LOADS = (0.4, 0.7)  # between these shares of working robots, empty travel begins to count
 _TRAVEL_WEIGHT_MAX = 10.0
 _HIGHEST = 255.0
-_TIE = 1e-5  # of orders that cost the same, the first one given goes first
+_TIE = 1e-4  # orders of one age that cost the same go in the order of their ids
 _COMMANDS_S = 2.0  # what the commands of a stop add to its time
 
 
@@ -86,7 +86,8 @@ class Tasks:
         """Return the tasks of orders; see `Task` for the weight of a normal one's travel."""
         view, now_s = self._view, self._view.parts.ros_time()
         priorities, ages_s, deadlines_s = self._queue.terms(orders)
-        weights = weights_of(priorities, ages_s) * (1.0 - _TIE * np.arange(len(orders)))
+        turns = np.argsort([order.order_id for order in orders]).argsort()
+        weights = weights_of(priorities, ages_s) * (1.0 - _TIE * turns / len(orders))
         dues_s = np.where((deadlines_s > 0.0) & (now_s > 0.0), deadlines_s - now_s - MARGIN_S, inf)
         stop_s, tasks = view.stays.stop_s + _COMMANDS_S, []
         for column, (order, weight, due_s) in enumerate(zip(orders, weights.tolist(),
