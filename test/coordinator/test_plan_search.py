@@ -52,7 +52,7 @@ def drawn(seed, robot_count, task_count):
 
 
 def test_the_cost_adds_waiting_lateness_empty_travel_and_length():
-    tasks = [task(0, 10, 20, weight=2.0, travel_weight=3.0), task(1, 25, 30, due_s=40.0)]
+    tasks = [task(0, 10, 20, weight=2.0, travel_weight=3.0), task(1, 25, 30, due_s=55.0)]
     plan = Plan(robot(4, tasks, free_s=10.0, length_weight=0.01), tuple(tasks))
     assert (plan.starts_s, plan.end_s(0), plan.end_s(1)) == ([10.0, 30.0], 30.0, 44.0)
     assert plan.cost == pytest.approx(2 * 30 + 3 * 6 + 44 + LATE_WEIGHT * 4 + 0.01 * 44 ** 2)
@@ -69,11 +69,17 @@ def test_a_robot_that_will_be_low_stops_to_charge_and_the_next_task_goes_elsewhe
 
 @pytest.mark.parametrize('terms, load, chosen', [
     ({}, 1.0, 'busy'), ({'due_s': 900.0}, 1.0, 'busy'), ({}, 0.2, 'idle'),
-    ({'weight': 32.0}, 1.0, 'idle'), ({'due_s': 30.0}, 1.0, 'idle')])
+    ({'weight': 32.0}, 1.0, 'idle'), ({'due_s': 45.0}, 1.0, 'idle')])
 def test_only_an_ordinary_order_in_a_busy_fleet_waits_to_save_travel(terms, load, chosen):
     tasks = [task(0, 20, 25, travel_weight=travel_weight(load), **terms)]
     idle, _ = searched([robot(0, tasks), robot(18, tasks, free_s=30.0)], tasks).plans
     assert ('idle' if idle.tasks else 'busy') == chosen
+
+
+def test_a_deadline_is_kept_at_the_price_of_a_long_empty_trip():
+    for due_s, first in ((inf, 'o0'), (53.0, 'o1'), (20.0, 'o0')):  # the last cannot be kept
+        tasks = [task(0, 1, 2, travel_weight=3.5), task(1, 45, 46, travel_weight=3.5, due_s=due_s)]
+        assert searched([robot(0, tasks)], tasks).plans[0].tasks[0].order_id == first
 
 
 def test_two_robots_exchange_whole_plans_if_no_single_task_is_worth_moving():

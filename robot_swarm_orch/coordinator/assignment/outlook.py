@@ -27,6 +27,7 @@ from robot_swarm_orch.domain.reasons import as_reason
 from robot_swarm_orch.types import OrderKind
 
 _RANKS_FRESH_S = 2.0  # the backlog is sorted at most once in this time
+_NEW_MS = 2000  # an order that waits for longer is not one that the idle robots can take
 # Bounds on following dependencies and parts: in depth, and in the orders of one answer.
 _DEPTH_MAX, _ORDERS_MAX = 20, 2 * ESTIMATES_MAX
 
@@ -202,7 +203,8 @@ class _Answer:
                 return None
             start_s = free_s + rank * usual_s
         else:
-            start_s = max(0, rank + 1 - self._idle) * usual_s / len(workers)
+            is_new = self._view.now_ms - order.changed_ms < _NEW_MS
+            start_s = max(0, rank + 1 - self._idle * is_new) * usual_s / len(workers)
         return _Span(start_s, start_s + takes_s, True)
 
     def _has_robot(self, order: OrderRecord) -> bool:

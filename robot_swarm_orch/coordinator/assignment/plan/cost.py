@@ -4,15 +4,19 @@
 A robot's plan, and the one cost that judges all plans.
 
 The cost counts each second until an order ends, each second by which it is late, and each second
-of empty travel, all weighted by the order's priority. Times are in seconds from now.
+of empty travel, weighted by the order's priority. A long plan costs extra, which spreads the work.
+Times are in seconds from now.
 """
 
 from dataclasses import dataclass
 from math import inf
 from typing import Iterator, List, Sequence, Tuple
 
-LATE_WEIGHT = 7.5
-"""Seconds of waiting that a second of lateness is worth."""
+LATE_WEIGHT, MARGIN_S = 7.5, 15.0
+"""Seconds of waiting that a second of lateness is worth, from this long before a deadline [s]."""
+
+MISSED_S = 600.0
+"""Seconds of waiting that missing a deadline is worth besides."""
 
 ANYWHERE = -1
 """The `end` of a task that leaves its robot where it is."""
@@ -30,7 +34,7 @@ class Task:
     end: int                    # the node of its last stop
     weight: float = 1.0         # the cost of a second until it ends
     travel_weight: float = 0.0  # the cost of a second of empty travel to it
-    due_s: float = inf
+    due_s: float = inf          # its deadline
     is_begun: bool = False      # a robot is on its way, so nothing can come before it
 
 
@@ -45,7 +49,7 @@ class Robot:
     pace: float = 1.0         # its travel time per second of driving time
     works_s: float = inf      # how long it works from then on until it is low on charge
     charge_s: float = 0.0     # how long it is away then
-    length_weight: float = 0.0  # the cost of its plan's squared length, which spreads the work
+    length_weight: float = 0.0  # the cost of the squared length of its plan
 
 
 Gap = Tuple[int, float, float, float]
@@ -80,9 +84,9 @@ class Plan:
                 time_s, low_s = time_s + robot.charge_s, inf
             self.starts_s.append(time_s)
             time_s += empty_s + robot.pace * task.drive_s + task.stay_s
-            late_s = time_s - task.due_s if time_s > task.due_s else 0.0
-            self.cost += task.weight * (time_s + LATE_WEIGHT * late_s)
-            self.cost += task.travel_weight * empty_s
+            self.cost += task.weight * time_s + task.travel_weight * empty_s
+            if (late_s := time_s + MARGIN_S - task.due_s) > 0.0:
+                self.cost += task.weight * (LATE_WEIGHT * late_s + MISSED_S * (late_s > MARGIN_S))
             following -= task.weight
             node = node if task.end == ANYWHERE else task.end
         self.gaps.append((node, time_s, 0.0, 0.0))
@@ -100,7 +104,7 @@ class Plan:
         """
         Yield (added cost, position) where a task may add less than a bound, without new plans.
 
-        Lateness and charging are left out; they only add to it.
+        Lateness, charging and length are left out; they only add to it.
         """
         robot, tasks = self.robot, self.tasks
         empty_s, pace = robot.first_s[task.column], robot.pace

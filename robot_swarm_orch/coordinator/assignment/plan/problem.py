@@ -17,7 +17,7 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 TOPPING_UP_S = 20.0
 """Counts as travel time for a robot that tops up, or waits for a charger [s]."""
 
-_LENGTH_SHARE = 0.05
+_LENGTH_SHARE = 0.05  # a plan of ten orders pays for a further second as for empty travel
 
 
 class PlanProblem:

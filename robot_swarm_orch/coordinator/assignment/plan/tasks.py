@@ -25,9 +25,6 @@ DOUBLING_STEPS = 10.0
 AGE_S, AGE_MAX_S = 300.0, 600.0
 """It also grows by its own for each `AGE_S` that the order is older than the youngest [s]."""
 
-MARGIN_S = 15.0
-"""An order is planned to end this long before its deadline [s]."""
-
 _LOADS = (0.4, 0.7)  # between these shares of working robots, empty travel begins to count
 _TRAVEL_WEIGHT_MAX = 10.0
 _HIGHEST = 255.0
@@ -88,7 +85,7 @@ class Tasks:
         priorities, ages_s, deadlines_s = self._queue.terms(orders)
         turns = np.argsort([order.order_id for order in orders]).argsort()
         weights = weights_of(priorities, ages_s) * (1.0 - _TIE * turns / len(orders))
-        dues_s = np.where((deadlines_s > 0.0) & (now_s > 0.0), deadlines_s - now_s - MARGIN_S, inf)
+        dues_s = np.where((deadlines_s > 0.0) & (now_s > 0.0), deadlines_s - now_s, inf)
         stop_s, tasks = view.stays.stop_s + _COMMANDS_S, []
         for column, (order, weight, due_s) in enumerate(zip(orders, weights.tolist(),
                                                             dues_s.tolist())):
