@@ -89,6 +89,16 @@ def test_a_new_leader_plans_the_same():
     assert {robot for _, _, robot in second.history if robot} == {'near'}
 
 
+def test_without_time_for_a_search_plans_still_follow_robots_and_priorities():
+    move = {'kind': 'move', 'pick': 'a', 'drop': 'b', 'at_s': 3}
+    result = run_scenario(scenario(
+        32, coordinator={'allocation_box_s': 0}, events=[{'at_s': 1, 'for_s': 9, 'pause': 'idle'}],
+        orders=[*({**move, 'order_id': f'o{number}'} for number in range(5)),
+                {**move, 'order_id': 'rush', 'priority': 140, 'at_s': 12}]))
+    assert {order.robot for order in result.orders} == {'near', 'idle', ''}
+    assert result.orders[-1].robot
+
+
 def top_up(duration_s, batteries, orders=(), **coordinator):
     site = ring(8, a=('station', 1), b=('station', 2), plug=('charger', 0),
                 p1=('parking', 4), p2=('parking', 6))

@@ -116,11 +116,13 @@ class TravelTimes:
         """
         Return the driving times of Candidates to the nearest node of each goal [s].
 
-        Only idle robots, which come first, get searches. What is not known yet is inf.
+        Idle robots, which come first, get most of the searches. What is not known yet is inf.
         """
         nodes, idle = [robot.node for robot in robots], sum(not one.free_in_s for one in robots)
-        return np.vstack([self.routes.between(nodes[:idle], goals),
-                          self.routes.by_goals(nodes[idle:], goals)])
+        idle_s = self.routes.between(nodes[:idle], goals)
+        for goal in goals if idle < len(nodes) else ():
+            self.routes.within_budget(*goal)
+        return np.vstack([idle_s, self.routes.by_goals(nodes[idle:], goals)])
 
     def penalties_s(self, goal, robot):
         """Return what the penalties that steer traffic add to a Candidate's bid for a goal [s]."""
@@ -175,6 +177,10 @@ class Problem:
             robots, self.lanes, queues.pick_nodes, travel, reach)
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())
+
+    def first_orders(self):
+        """Return the id of the most urgent order of each lane."""
+        return [self._queues.order_ids(lane, 1)[0] for lane in self._chosen.tolist()]
 
     def solve(self, strategy, costs_s, has_time=None):
         """Return (row, column, order id) of each pair that a strategy finds for these costs."""

@@ -8,7 +8,7 @@ from typing import Callable, Dict, Hashable, List, NamedTuple, Optional, Sequenc
 import numpy as np
 from robot_swarm_orch.config import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Problem
-from robot_swarm_orch.coordinator.assignment.backlog import Queues
+from robot_swarm_orch.coordinator.assignment.backlog import DEADLINE_HORIZON_S, Queues
 from robot_swarm_orch.coordinator.assignment.expected_waits import Pairs, with_waits
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Round
 from robot_swarm_orch.coordinator.assignment.plan.busy_robots import BusyRobots
@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.assignment.plan.tasks import travel_weight
 from robot_swarm_orch.coordinator.assignment.strategies import AT_ONCE, hungarian
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.orders import NORMAL_PRIORITY
 
 _PERIOD_S = 1.0  # between allocations while no order or idle robot comes or goes
 
@@ -83,10 +84,21 @@ class Matching:
         """Return the plan's cost of each pair, in seconds of travel."""
         plan = self._fleet.charging.plan
         charging = plan.topping_up.union(plan.waiting)
-        extra_s = problem.free_in_s / (1.0 + travel_weight(load)) + [
-            TOPPING_UP_S * (robot.name in charging) for robot in problem.robots]
+        extra_s = np.array([TOPPING_UP_S * (robot.name in charging) for robot in problem.robots])
         costs_s: np.ndarray = problem.able_s + extra_s[:, None]
+        if problem.idle_count < len(problem.robots):
+            shares = np.where(self._are_pressing(problem), 1.0, 1.0 / (1.0 + travel_weight(load)))
+            costs_s += problem.free_in_s[:, None] * shares
         return costs_s
+
+    def _are_pressing(self, problem: Problem) -> np.ndarray:
+        """Return whether the first order of each lane is to get the robot that arrives first."""
+        live, now_s = self._view.state.live, self._view.parts.ros_time()
+        priorities, _, deadlines_s = self._fleet.queue.terms(
+            [live[order_id] for order_id in problem.first_orders()])
+        is_near = (deadlines_s > 0.0) & (deadlines_s < now_s + DEADLINE_HORIZON_S)
+        are_pressing: np.ndarray = (priorities > NORMAL_PRIORITY) | is_near
+        return are_pressing
 
     def _signed(self, why: str) -> str:
         plugin = self._view.config.allocator

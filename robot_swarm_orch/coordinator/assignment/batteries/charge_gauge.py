@@ -58,7 +58,9 @@ class ChargeGauge:
         else:  # losses are counted in full, so that they are regained in full
             self._drift -= use * passed_s
         drift = max(self._drift, -self._half_step - drive * _SILENCE_S)
-        self.charge = reading if abs(drift) < _RESOLUTION else min(max(reading + drift, 0.0), 1.0)
+        least = min(reading, _RESOLUTION)  # only a reading says that a battery is empty
+        estimate = min(max(reading + drift, least), 1.0)
+        self.charge = reading if abs(drift) < _RESOLUTION else estimate
 
     def discard_gain(self) -> None:
         """Take back what was assumed of a charger that has turned out to give no current."""

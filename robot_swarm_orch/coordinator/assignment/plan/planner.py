@@ -7,9 +7,11 @@ Each planning starts from the last plans, with the times of now. Plans are the l
 order stays unassigned until its robot is free, and a new leader plans anew.
 """
 
+from heapq import nlargest
+from itertools import islice
 from math import inf
 from random import Random
-from typing import Callable, Dict, Hashable, List, NamedTuple, Optional, Sequence, Tuple
+from typing import Callable, Dict, Hashable, Iterator, List, NamedTuple, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Problem, Reasons
@@ -29,7 +31,7 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 _ROBOTS_MAX = 128    # further busy robots are left out
 _ORDERS_PER_ROBOT, _ORDERS_MAX = 12, 256
 _TRIES_PER_ORDER, _TRIES_MAX = 40, 60  # that a new order earns, and of one planning
-_INSERTED = 32       # tasks that a planning inserts even if its time is up
+_INSERTED, _RELOCATED = 32, 10  # tasks that a planning handles even if its time is up
 _NEAREST = 4         # tasks that each planning tries to move to an idle robot
 _IDLE_PERIOD_S, _BUSY_PERIOD_S = 1.0, 3.0  # between plannings, with and without idle robots
 
@@ -161,11 +163,10 @@ class Planner:
         for task in tasks:
             if not search.has(task) and (task.is_begun or inserted < _INSERTED or has_time()):
                 inserted += search.insert(task)
-        # What is about to begin cannot be undone, so it is looked at first.
-        for row in range(min(problem.idle, _TRIES_MAX)):
-            for task in (*search.plans[row].tasks[:1], *search.nearest(row, _NEAREST)):
-                if has_time():
-                    search.relocate([task])
+        for count, task in enumerate(_pressing(search, tasks, problem.idle)):
+            if count >= _RELOCATED and not has_time():
+                break
+            search.relocate([task])
         tries = min(self._tries + min(len(tasks) - 1, _TRIES_PER_ORDER // 2), _TRIES_MAX)
         self._tries = max(0, self._tries - tries)
         for _ in range(tries):
@@ -227,3 +228,11 @@ class Planner:
             return None
         return why_planned(one.robot, one.after, max(0.0, one.start_s - self._view.now_s),
                            one.away_s, self._nearest_idle.get(order_id))
+
+
+def _pressing(search: Search, tasks: Sequence[Task], idle: int) -> Iterator[Task]:
+    """Yield the tasks to look at first: the weightiest, and those that idle robots could begin."""
+    yield from nlargest(2, tasks, key=lambda task: task.weight)
+    rows = sorted(range(idle), key=lambda row: bool(search.plans[row].tasks))
+    for row in islice(filter(lambda row: search.nearest(row, 1), rows), _TRIES_MAX):
+        yield from (*search.plans[row].tasks[:1], *search.nearest(row, _NEAREST))
