@@ -108,6 +108,14 @@ def test_a_forklift_that_robots_have_closed_in_between_racks_still_leaves():
     assert abs(goal.imag) > 3.0 and not zones.is_near(goal, 0.6)
 
 
+def test_a_person_within_a_turning_circle_walks_straight_out_and_not_along_the_body():
+    zones = RobotZones(np.array([4 + 0j]), np.zeros(1), np.array([0.77]))
+    assert not zones.allow_step(4 + 0.9j, 4.12 + 0.9j, 0.3)
+    assert zones.allow_step(4 + 0.9j, 4 + 1.02j, 0.3)
+    goal = zones.exit_path(4 + 0.9j, 0.3, FloorPlan(SITE, ()))[-1]
+    assert abs(goal.real - 4.0) < 0.45 * (goal.imag - 0.9)
+
+
 @pytest.mark.parametrize('stop_m, phase', [(0.0, Phase.STAYING), (2.0, Phase.EXPECTED)])
 def test_a_person_does_not_step_into_a_stopping_distance(stop_m, phase):
     person = Visitor(1, Visit(0.0, 'person', 0.3, 1.2, 60.0, (6 + 3j, 6 + 0j), (6 + 0j,)))

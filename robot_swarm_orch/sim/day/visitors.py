@@ -25,6 +25,7 @@ _ENTRY_S = 5.0     # for a free path, before a visitor takes only the end of it
 _RETRY_S = 1.0
 _NEAR_M = 3.0      # from a robot's body; beyond that, visitors may appear and disappear
 _CARRY_MPS = 1.2   # of a box that is taken away
+_OUTWARD_RAD = 0.4  # a step at a wider angle could meet a corner of the robot
 # Straight paths from a point, by direction: 12 m long, with a sample every 0.25 m.
 _RAYS = np.outer(np.exp(2j * np.pi * np.arange(16) / 16), np.arange(0.25, 12.1, 0.25))
 
@@ -43,9 +44,17 @@ class RobotZones(NamedTuple):
 
     def allow_step(self, start: complex, end: complex, radius_m: float) -> bool:
         """Return whether a step stays out of all zones, or leads away from their robots' paths."""
-        return all(abs(end - point) >= abs(start - point)
-                   for index in self.touched_by(end, radius_m).nonzero()[0]
-                   for point in (self.centers[index], self.centers[index] + self.stops[index]))
+        return not self._passes_corner(start, end, radius_m) and all(
+            abs(end - point) >= abs(start - point)
+            for index in self.touched_by(end, radius_m).nonzero()[0]
+            for point in (self.centers[index], self.centers[index] + self.stops[index]))
+
+    def _passes_corner(self, start: complex, end: complex, radius_m: float) -> bool:
+        """Return whether a step within a robot's turning circle does not lead straight out."""
+        outward = start - self.centers
+        outward = outward[np.abs(outward) < self.radii_m + radius_m]
+        turns_rad = np.abs(np.angle((end - start) * outward.conj()))
+        return bool((turns_rad > _OUTWARD_RAD).any())
 
     def is_near(self, point: complex, radius_m: float) -> bool:
         """Return whether a circle is too near to a robot to appear or disappear."""
@@ -62,6 +71,7 @@ class RobotZones(NamedTuple):
         is_far = (away_m > self.radii_m + radius_m + _NEAR_M).all(axis=2)
         is_barred = ((away_m < np.abs(start - self.centers))
                      & self.touched_by(points, radius_m)).any(axis=2)
+        is_barred[:, 0] |= [self._passes_corner(start, start + ray[0], radius_m) for ray in _RAYS]
         is_goal = is_far & ~np.logical_or.accumulate(is_barred, axis=1)
         paths = sorted((ray[:goals.argmax() + 1, 0].tolist()
                         for ray, goals in zip(points, is_goal) if goals.any()), key=len)
