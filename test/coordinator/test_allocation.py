@@ -17,7 +17,7 @@ from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS, greed
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.routing.route_search import WholeSearch
 from robot_swarm_orch.site import load_site
 
@@ -232,6 +232,23 @@ def test_travel_times_are_the_planners():
     travel, nodes, yaws_rad = TravelTimes(planner), np.array([0, 5, goal]), np.array([0., 1., 2.])
     times = travel.to(goal, nodes, yaws_rad)
     assert times == pytest.approx([planner.cost_s(0, 0.0, goal), planner.cost_s(5, 1.0, goal), 0])
+
+
+@pytest.mark.parametrize('detour_m, is_avoided', [(4.0, True), (90.0, False)])
+def test_a_driving_time_is_that_of_the_route_that_the_robot_takes(detour_m, is_avoided):
+    site = load_site({
+        'nodes': {'a': [0, 0], 'desk': [4, 0], 'b': [8, 0], 'c': [0, detour_m],
+                  'd': [8, detour_m], 'e': [8, -4], 'f': [0, -4]},
+        'edges': [[*lane, 'oneway'] for lane in (
+            ('a', 'desk'), ('desk', 'b'), ('a', 'c'), ('c', 'd'), ('d', 'b'),
+            ('b', 'e'), ('e', 'f'), ('f', 'a'))],
+        'places': {'desk': ['station', 'desk']}})
+    planner, a, b = Planner(site, ROBOT), site.node_named('a'), site.node_named('b')
+    route, yaw_rad = planner.route(a, np.pi, b), np.pi if is_avoided else 0.5 * np.pi
+    assert (site.node_named('desk') not in route) == is_avoided
+    routes = RouteCosts(planner)
+    assert [routes.to(b)[a], routes.from_node(a)[b]] == pytest.approx(
+        [drive_time_s(site, route, yaw_rad, ROBOT)] * 2, abs=0.1)
 
 
 @pytest.mark.parametrize('robots, places', [(2, 900), (40, 3), (60, 900)])

@@ -4,7 +4,8 @@
 Travel times along the roadmap for estimates: lanes, speed limits, turns and lift rides.
 
 The planner's tables add penalties that steer traffic, and belong to one goal. These tables hold
-plain time, may lead to the nearest of several goals, and can also be searched from a start.
+plain time, along routes that avoid stations and parking places as robots do. They may lead to the
+nearest of several goals, and can also be searched from a start.
 """
 
 from functools import cached_property
@@ -24,7 +25,12 @@ Delays = Mapping[Tuple[int, int], float]  # the expected wait for an obstacle on
 _TABLES = 256
 _ARCS_PER_DECISION = 10_000  # about two milliseconds of searching
 _ARCS_PER_MATRIX, _ARCS_PER_START = 60_000, 150  # a large fleet's rounds are further apart
-_NO_TIME_S = 1e-9            # a sparse matrix cannot hold a cost of zero
+
+# A search adds up whole ticks of time and penalty. The sum's fraction holds the penalty alone,
+# so that one search gives both the preferred route and the time that it takes.
+_TICKS_PER_S, _FRACTION = 2.0 ** 20, 2.0 ** -14
+_PENALTY_MAX_S = 60.0  # so that the fraction holds those of 270 places on a route
+_LAST_TICK = 1.0  # a sparse matrix cannot hold a cost of zero
 
 
 class Budget:
@@ -156,7 +162,9 @@ class RouteCosts:
         graph, source, target = ((self._backward, self._arrival, self._departure) if is_backward
                                  else (self._forward, self._departure, self._arrival))
         found = dijkstra(graph, indices=[source + node for node in nodes], min_only=True)
-        table = self._tables[key] = found[target:target + self._planner.site.node_count].copy()
+        fraction, ticks = np.modf(found[target:target + self._planner.site.node_count])
+        table: np.ndarray = (ticks - _LAST_TICK) / _TICKS_PER_S - fraction / _FRACTION
+        self._tables[key] = table
         table[list(nodes)] = 0.0
         return table
 
@@ -174,12 +182,27 @@ class RouteCosts:
         for lane, delay_s in self._delays.items():
             drive_s[graph.arc(*lane)] += delay_s
         start_s = stop_cost_s(robot) + turn_time_s(0.5 * pi, robot)
-        costs = np.concatenate([graph.turn_s + drive_s[following], start_s + drive_s,
-                                np.full(graph.count, _NO_TIME_S)])
+        crossing_s = self._crossing_s()[graph.start[following]]
+        costs = np.concatenate([
+            _ticks(graph.turn_s + drive_s[following]) + crossing_s * (_TICKS_PER_S + _FRACTION),
+            _ticks(start_s + drive_s), np.full(graph.count, _LAST_TICK)])
         tails = np.concatenate([graph.before, self._departure + graph.start, arcs])
         heads = np.concatenate([following, arcs, self._arrival + graph.end])
         is_open, size = costs < inf, self._arrival + self._planner.site.node_count
         return csr_matrix((costs[is_open], (tails[is_open], heads[is_open])), shape=(size, size))
+
+    def _crossing_s(self) -> np.ndarray:
+        """Return the penalty for driving through each node, which keeps routes out of places."""
+        site = self._planner.site
+        nodes = [place.node for place in site.places.values()]
+        penalties_s = np.zeros(site.node_count)
+        penalties_s[nodes] = np.ceil(np.minimum(site.pass_cost_s[nodes], _PENALTY_MAX_S))
+        return penalties_s
+
+
+def _ticks(times_s: np.ndarray) -> np.ndarray:
+    ticks: np.ndarray = np.maximum(1.0, np.round(_TICKS_PER_S * times_s))
+    return ticks
 
 
 def longest(table: np.ndarray) -> float:
