@@ -105,6 +105,7 @@ _MODULES = {
     ('coordinator.assignment', 'coordinator.assignment'):
         'drop_places=order_places held_orders=order_queue later=scheduled_orders '
         'load_claims=load_sequence tasking=dispatch',
+    ('coordinator.assignment', 'coordinator.assignment.plan'): 'busy_robots look_ahead=planner',
     ('coordinator.assignment', 'coordinator.assignment.phases'):
         'handing_over=hand_over nearer_robots=reassign reassignment=reassign resting=rest',
     ('coordinator.assignment', 'coordinator.assignment.batteries'): 'charging energy',

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.loads import in_words, LoadSearch
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
+from robot_swarm_orch.domain.order_estimates import GetEstimates
 from robot_swarm_orch.domain.orders import Order, OrderKind, OrderSearch
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.network.client.port import GetGroup, GetLog, GetOrder, GetReport, ListOrders
@@ -121,6 +122,8 @@ QUERIES: Dict[str, Query] = {
                    lambda sources, asked: sources.log.reports().audit(asked.bounded())),
     'recovery': Query(PlanRecovery(), lambda sources, asked: sources.leader.plan_recovery(asked)),
     'obstacles': Query(GetObstacles(), lambda sources, asked: sources.leader.obstacles()),
+    'estimates': Query(GetEstimates(), lambda sources, asked: sources.leader.estimates(
+        asked.order_ids or sorted(sources.leader.state.live))),
     'why': Query(Why(), _why),
     'diagnostics': Query(Diagnostics(), _diagnostics),
 }

@@ -65,7 +65,7 @@ class Values:
             'robot': self.robot, 'order_id': self.order_id, 'load_id': self.load,
             'area': self._by_kind[Kind.AREA], 'priority': self._by_kind[Kind.PRIORITY],
             'robot_at': self.node, 'load_at': self.load_place, 'place': self.load_place,
-            'drop': self.place,
+            'drop': self.place, 'order_ids': lambda: self.several(self.order_id),
             'alternates': lambda: self.several(self.load_place),
             'places': lambda: self.several(self.place),
             'tools': lambda: self.several(lambda: self.name(TOOLS)),
