@@ -83,7 +83,9 @@ class Planner:
         # Robots that have just got an order keep the rest of their plans.
         self.planned = {order_id: one for order_id, one in before.items()
                         if is_again and one.robot not in names and one.position}
-        own_s = self._takeovers.possible(round_.claims.orders) if idle and not is_again else {}
+        # A takeover puts a second robot on the way, which robots that queue to charge pay for.
+        may_move = idle and not is_again and not self._fleet.charging.plan.waiting
+        own_s = self._takeovers.possible(round_.claims.orders) if may_move else {}
         matches = Matches({}, [], [])
         if problem := self._problem(idle, busy, queues, own_s, round_.load, has_time):
             plans = self._solve(*problem, before, has_time)
