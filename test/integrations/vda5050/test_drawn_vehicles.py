@@ -122,8 +122,11 @@ def test_a_pick_that_fails_without_a_reason_does_not_wait_for_the_next_periodic_
 
 def test_a_vehicle_that_rejects_a_pick_just_beside_its_node_is_driven_onto_it():
     """It takes no allowed deviation. Without the drive onto the node, this seed stalls."""
-    record = run_vehicle_seed(10441).record
-    assert not record.failure and 'start_node_out_of_range' in str(record.vehicles)
+    drawn = generate_vehicles(10441).scenario
+    drawn['coordinator']['allocator'] = 'hungarian'  # under which the seed leads there
+    run = Run(load_scenario(drawn))
+    assert run.finish().passed
+    assert 'start_node_out_of_range' in run.fleet.bought['agv_1'].robot.breaches
 
 
 def test_a_seed_interrupts_a_vehicle_beside_its_lane():
