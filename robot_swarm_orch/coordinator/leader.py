@@ -310,7 +310,8 @@ class Leader:
                 order.priority, inherited.get(order.order_id, order).priority)
             awaits_work = (order is not None and report.goal < 0
                            and self.commanding.awaits_work(now_s, order, report.held))
-            estimated = self.batteries.with_estimate(report)
+            estimated = self._containment.call(
+                'battery monitoring', report, self.batteries.with_estimate, report)
             self.traffic.receive(now_s, number, estimated, priority, awaits_work)
             self.commanding.hear_report(now_s, report)
         elif report.mode == Mode.MANUAL:
