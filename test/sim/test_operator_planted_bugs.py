@@ -97,7 +97,7 @@ def strand_leaves_a_load_in_doubt_at_its_pick(monkeypatch):
 # Each bug, a pattern for the finding that it must cause, and the seeds to try first.
 BUGS = {
     missing_place_of_an_urgent_order_looked_up: ("crashed with KeyError: ''", (16,)),
-    slot_that_a_site_change_removes_chosen: ("crashed with KeyError: 'storage_", (111,)),
+    slot_that_a_site_change_removes_chosen: ("crashed with KeyError: 'storage_", (22, 111)),
     any_load_in_the_slot_picked: ('where the fleet records', (52, 301)),
     moves_of_one_load_run_in_any_sequence: ('impossible sequence|records it at', (5,)),
     strand_overwrites_a_slot: ('is erased without a report', (75,)),
