@@ -97,6 +97,7 @@ class Fleet:
                                           _PROCESSES_MAX, folder)
         self.processes, self.truth = {}, folder / 'truth.jsonl'
         self._ports = iter(range(10_000 + 100 * self.domain, 10_100 + 100 * self.domain, 10))
+        self._udp_ports = iter(range(61_000 + 40 * self.domain, 61_040 + 40 * self.domain))
         if 'site_file' not in plan:
             plan['site_file'] = str(folder / f'{drawing["name"]}.yaml')
             (folder / f'{drawing["name"]}.yaml').write_text(yaml.safe_dump(drawing))
@@ -132,6 +133,10 @@ class Fleet:
             except OSError:
                 continue
         raise AssertionError(f'the TCP ports of domain {self.domain} are used up')
+
+    def free_udp_port(self):
+        """Return a UDP port of this domain's own, above those of DDS and the ephemeral ones."""
+        return next(self._udp_ports)
 
     def start(self, *names):
         """Start processes by the names that `bringup` gives them, or all; return the fleet."""

@@ -30,7 +30,7 @@ def sides(new_module_fleet):
     """Return the wired side and the robot, each on a ROS domain of its own."""
     wired = new_module_fleet(1, simulation_time=False, gateway=True,
                              coordinator_parameters={**PATIENT, 'robot_silent_s': 11.0})
-    robot, port = new_module_fleet(1, simulation_time=False), wired.free_port()
+    robot, port = new_module_fleet(1, simulation_time=False), wired.free_udp_port()
     wired.start('coordinator_c1', 'gateway').run_spec(bringup.ProcessSpec(
         'relay', 'relay_node', '/', parameters={
             'node_id': 'c1', 'relay_address': '127.0.0.1', 'relay_port': port,

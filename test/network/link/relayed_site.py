@@ -64,7 +64,7 @@ class Site:
         for side in (self.wired, self.floor):
             side.environment.update(NUMBA_DISABLE_JIT='1', SWARM_KEYS=f'{keys}/tester.key')
         self.watcher, self._numbers = self.wired.watcher, count()
-        ports = {name: self.wired.free_port() for name in RELAYS}
+        ports = {name: self.wired.free_udp_port() for name in RELAYS}
         self.tap = Tap(ports.values())
         self.specs = {one.name: one for one in bringup.processes(self.wired.plan)
                       if one.executable == 'coordinator_node'}

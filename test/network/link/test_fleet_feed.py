@@ -168,7 +168,7 @@ def test_every_topic_of_a_robot_crosses_the_link():
 def test_a_relay_answers_from_the_address_that_was_dialed_and_keeps_its_port(new_fleet):
     """It shares the port among the sockets of its robots, but not with a second relay."""
     fleet = new_fleet(0)
-    port = fleet.free_port()
+    port = fleet.free_udp_port()
     with closing(RelaySockets('0.0.0.0', port)) as relay, socket(type=SOCK_DGRAM) as robot:
         robot.settimeout(60.0)
         robot.connect(('127.0.0.2', port))

@@ -33,7 +33,7 @@ class RelayedFleet:
             new_fleet(simulation_time=False, fleet_keys=keys, coordinator_parameters=PATIENT)
             for _ in range(2))
         self.keys, self.watcher = keys, self.wired.watcher
-        self.ports = {name: self.wired.free_port() for name in ('relay_a', 'relay_b')}
+        self.ports = {name: self.wired.free_udp_port() for name in ('relay_a', 'relay_b')}
         self.wired.start('coordinator_c1')
         self.floor.start('sim')
         for name in self.ports:

@@ -25,7 +25,7 @@ def stopped_fleet(new_fleet, folder):
                               coordinator_parameters=PATIENT) for is_wired in (True, False))
     wired.start('coordinator_c1', 'gateway')
     floor.start('sim')
-    port = wired.free_port()
+    port = wired.free_udp_port()
     wired.run_spec(bringup.ProcessSpec('relay', 'relay_node', '/', parameters={
         'node_id': 'c1', 'relay_address': '127.0.0.1', 'relay_port': port,
         'site_file': wired.plan.site_file, 'fleet_keys': keys}))
