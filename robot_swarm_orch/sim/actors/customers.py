@@ -245,11 +245,11 @@ class Customers:
             self._plan.append((now_s + 0.5, 'submit', self.orders[call.key]))
             self._plan.sort(key=lambda step: -step[0])
 
-    def order_drive(self, now_s: float, place: str) -> tuple:
+    def order_drive(self, now_s: float, place: str, robot: str = '') -> tuple:
         """Hand in one more order, to drive to a place; return the call."""
         self._drives += 1
         name = f'd{self._drives:06d}'
-        return self._call(now_s, 'submit', Order(name, name, OrderKind.GO, '', place))
+        return self._call(now_s, 'submit', Order(name, name, OrderKind.GO, '', place, robot=robot))
 
     def ask_again(self, now_s: float) -> list:
         """Return calls that ask about the orders not known to have ended, not too often."""

@@ -7,8 +7,9 @@ There must be a leader, the operator must finish, every robot must move, and eve
 must end, each within a limit.
 """
 
+from itertools import cycle
 from math import inf
-from typing import Callable, Dict, Generator, Iterator, List, Optional, Set
+from typing import Callable, Dict, Generator, Iterator, List, Optional, Sequence, Set
 
 import numpy as np
 from robot_swarm_orch.coordinator.state import saga
@@ -67,7 +68,7 @@ class RecoveryCheck(Observer):
                        f'{self._injector.console.last_rejection}')
             return
         self._healed_at = fleet.world.x.copy(), fleet.world.y.copy()
-        self._order_drives()
+        self._order_drives([''] * (len(fleet.robots) - len(self._clients.live())))
         if (yield from self._wait(self._is_through, healed_s + bounds.orders_s - fleet.now_s)):
             self.orders_ended_s = fleet.now_s - healed_s
         else:
@@ -88,8 +89,8 @@ class RecoveryCheck(Observer):
         clients = self._clients
         if self._fleet.steps % _LOOK_STEPS or not clients.is_through or clients.live():
             return False
-        if self._unmoved_robots():
-            self._order_drives()
+        if unmoved := self._unmoved_robots():  # a plan may leave a far robot without work
+            self._order_drives(unmoved)
             return False
         return (self._fleet.leader() is not None and not self._pending_site_change()
                 and not self._other_open_orders())
@@ -116,9 +117,9 @@ class RecoveryCheck(Observer):
             return []
         return in_the_way(state) or ['the new site version is about to take effect']
 
-    def _order_drives(self) -> None:
+    def _order_drives(self, robots: Sequence[str]) -> None:
         """
-        Order drives until there are as many orders as robots, so that every idle robot gets one.
+        Order a drive for each of some robots; '' stands for any robot.
 
         None leads to a parking place, whose robot would be waited for. None leads to where a robot
         stands, which would have nothing to drive, or into an area for some types only.
@@ -128,8 +129,8 @@ class RecoveryCheck(Observer):
         free = [place.name for place in places if place.node not in site.only and np.hypot(
             world.x - site.xy[place.node, 0],
             world.y - site.xy[place.node, 1]).min() > 2.0 * _MOVED_M]
-        for number in range(len(self._clients.live()), len(world.robots)) if free else ():
-            fleet.call(*self._clients.order_drive(fleet.now_s, free[number % len(free)]))
+        for robot, place in zip(robots, cycle(free)):
+            fleet.call(*self._clients.order_drive(fleet.now_s, place, robot))
 
     def _what_is_left(self) -> str:
         orders, unmoved = self._clients.live() + self._other_open_orders(), self._unmoved_robots()
