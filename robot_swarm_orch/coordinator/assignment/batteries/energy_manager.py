@@ -3,10 +3,10 @@
 """
 Keeps batteries from running empty: takes robots off their orders in time, and has them charge.
 
-Before the pick, a robot is recalled when it could no longer finish its leg, reach a charger and
-queue there; its order is released for any robot. After the pick it delivers first, unless that
-would take its reserve. Then it keeps order and load, charges, and continues. It does not matter
-what it waits for. A pick, a drop or an action that must not be repeated is never interrupted.
+A robot finishes its leg first, unless that would take its reserve. One that is held up before the
+pick also keeps charge to queue at the chargers. A recalled robot releases its order for any robot;
+after the pick it keeps order and load, charges, and continues. It does not matter what it waits
+for. A pick, a drop or an action that must not be repeated is never interrupted.
 """
 
 from math import inf
@@ -28,6 +28,7 @@ _WATCH_S = 0.5
 _WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
 _WATCH_ROUNDS = 8    # a large fleet gets more at once, so that all are seen in so many decisions
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
+_HELD_S = 30.0       # and after this long, it is held up
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
 
@@ -155,8 +156,12 @@ class EnergyManager:
         keeps = self._keeps(order)
         if self._view.is_dense:  # every trip has waits, and a recall wastes all robots' moves
             return report.battery < needs + keeps * 0.3
-        is_waiting = self._view.now_s - self._moved_s[name] >= _STANDS_S
-        return report.battery < needs + keeps * (0.9 if is_waiting else 0.4)
+        stood_s = self._view.now_s - self._moved_s[name]
+        keeps *= 0.9 if stood_s >= _STANDS_S else 0.4
+        # A short wait in traffic costs no more than one in the chargers' queue would.
+        if stood_s < _HELD_S:
+            keeps = min(keeps, self._reserve)
+        return report.battery < needs + keeps
 
     def _recall(self, order: OrderRecord) -> List[object]:
         forecast, name = self._forecast, order.robot
@@ -168,7 +173,7 @@ class EnergyManager:
                 self.loaded[name] = self._needs(order)
             return []
         if self._view.why_not_begin(name) or order.state == saga.State.WORKING and (
-                self._view.now_s - self._moved_s[name] < 10.0 * _STANDS_S):
+                self._view.now_s - self._moved_s[name] < _HELD_S):
             return []
         released = self._release(
             order, OrderReason.MUST_CHARGE(robot=name, percent=100 * self._view.battery(name)))
