@@ -115,11 +115,16 @@ def aside(view, name, taken=(), successor='', avoided=frozenset(), is_urgent=Fal
 
 def own_node(view: Availability, name: str, taken: Collection[str]) -> str:
     """Return the name of a robot's own node if it may stay there, else ''."""
-    site, node = view.site, view.node(name)
+    node = view.node(name)
+    return str(name_at(view.site, node)) if may_stand(view, node, taken) else ''
+
+
+def may_stand(view: Availability, node: int, taken: Collection[str]) -> bool:
+    """Return whether a robot may be sent to wait at a node."""
+    site = view.site
     kept = {*taken, *(record.parking for record in view.state.robots.values())}
-    is_barred = (node in site.guards or node in site.escape or site.is_in_area(node)
-                 or site.deep_lane_at(node) or name_at(site, node) in kept)
-    return '' if is_barred else str(name_at(site, node))
+    return not (node in site.guards or node in site.escape or site.is_in_area(node)
+                or site.deep_lane_at(node) or name_at(site, node) in kept)
 
 
 def _free(view, names, taken):

@@ -22,7 +22,7 @@ clock does. A clock that is behind changes no series.
 
 from dataclasses import replace
 from datetime import datetime, timezone
-from heapq import heappop, heappush
+from heapq import heappop, heappush, nsmallest
 from math import inf
 from typing import Callable, Dict, List, Optional, Sequence, Tuple
 
@@ -98,6 +98,22 @@ class ScheduledOrders:
             if self._wake_s.get(due[-1], inf) <= self._ros_time():
                 del self._wake_s[due[-1]]
         return due
+
+    def upcoming(self, within_s: float, most: int) -> List[OrderRecord]:
+        """Return orders that wait only for their moment and become due soon, the soonest first."""
+        if not self._next or self._next[0][0] > self._ros_time() + within_s:
+            return []
+        order_ids = dict.fromkeys(order_id for _, order_id in nsmallest(most, self._next))
+        return [self._state.live[order_id] for order_id in order_ids
+                if self.starts_in_s(order_id) <= within_s]
+
+    def starts_in_s(self, order_id: str) -> float:
+        """Return the time until an order becomes due; inf unless it waits only for that."""
+        order = self._state.live.get(order_id)
+        if order is None or order.robot or order.is_paused or self._before(order):
+            return inf
+        left_s = self._begin_s(order) - self._ros_time()
+        return max(0.0, left_s) if left_s > 0.0 or order.repeat else inf
 
     def must_begin_s(self, order: OrderRecord) -> float:
         """Return from which ROS time on the appointment of an order hangs on it [s], or inf."""

@@ -6,9 +6,10 @@ from typing import Collection, Dict, List, Tuple
 
 from robot_swarm_orch.coordinator.assignment import diversions, parking
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.approaches import Approaches
 from robot_swarm_orch.coordinator.assignment.batteries.charging import AT_ONCE
 from robot_swarm_orch.coordinator.assignment.claims import Claims
-from robot_swarm_orch.coordinator.assignment.phases.phase import Phase, Proposals, Round
+from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import commands
 
@@ -17,6 +18,11 @@ _APPOINTMENTS = 8  # due appointments for which a waiting robot is considered
 
 class Rest(Phase):
     """Runs last among the phases that command robots, so it gets those that are left."""
+
+    def __init__(self, fleet: Fleet):
+        """Start with no robot on its way to a later order."""
+        super().__init__(fleet)
+        self._approaches = Approaches(fleet)
 
     def propose(self, round_: Round) -> Proposals:
         """Return the commands to chargers and parking places."""
@@ -47,6 +53,10 @@ class Rest(Phase):
             with WorkingOn(self.state.live[order_id]):
                 if place := parking.place_to_wait(view, name, wait, places.values()):
                     places[name] = place
+        for name, place in self._approaches.places(self._spare(round_), places.values()).items():
+            early.append(name)
+            if self.state.robots[name].parking != place:
+                places[name] = place
         robots, leaving = self._to_park(round_, places, early)
         places.update(self._returns(robots, {*leaving, *plan.busy, *plan.waiting}, places))
         robots = [robot for robot in robots if robot.name not in places]
@@ -62,6 +72,13 @@ class Rest(Phase):
                 if place := self._aside(name, places.values()):
                     places[name] = place
         return places
+
+    def _spare(self, round_: Round) -> List[str]:
+        """Return the idle robots that have no order, appointment or need to charge."""
+        plan = self.fleet.charging.plan
+        needed = {*plan.busy, *plan.waiting, *plan.cut_off, *plan.to_charge, *plan.leaving,
+                  *round_.claims.early, *self.state.pauses.newcomers}
+        return [robot.name for robot in round_.unclaimed if robot.name not in needed]
 
     def _aside(self, name: str, taken: Collection[str]) -> str:
         """Return where a robot stands that has no place; a low one stops rather than drive far."""
