@@ -285,7 +285,7 @@ SAMPLE = (lease_kept_without_quorum, ack_before_commit, node_freed_too_early,
           command_carried_out_twice, limiter_speeds_up)
 SAMPLE_SEEDS = 20
 # Tried first, because the seeds before it run for long and miss the bug. The other seeds follow.
-FIRST_SEED = {node_freed_too_early: 3, vote_not_persisted: 24, stale_command_accepted: 11,
+FIRST_SEED = {node_freed_too_early: 2, vote_not_persisted: 24, stale_command_accepted: 11,
               **dict.fromkeys(IN_RECOVERY, 4)}
 
 
