@@ -199,6 +199,13 @@ def test_an_idle_robot_is_at_the_pick_soon_after_the_start_time(order, robot):
     assert order.robot == robot and 50 < picked_s(order) < 59
 
 
+def test_a_step_of_a_plan_for_a_named_robot_begins_at_its_start_time():
+    run(LATER, 140, {'r1': 'P1'}, [
+        {'order_id': 'first', 'kind': 'park', 'drop': 'P1', 'robot': 'r1'},
+        move('a', 'R', 'S', not_before=50, robot='r1', after=['first'])],
+        expect=[{'robot': 'r1', 'at': 'P1', 'from_s': 49, 'by_s': 50}])
+
+
 def test_a_robot_that_has_set_out_for_a_canceled_order_parks_again():
     run(LATER, 120, {'r1': 'P1'}, [move('a', 'R', 'S', not_before=50)],
         [{'at_s': 40, 'cancel': 'a'}],

@@ -5,6 +5,9 @@ Lets idle robots set out in time for moves that have a start time.
 
 The nearest robot drives to the last node before the pick where it may stand, so that it is there
 when the order becomes due. It is not reserved: the plans may give it other work on the way.
+
+A client that chains orders for a named robot replays a plan of its own, as `swarm bench dispatch`
+does. Its start times say when the robot sets out, so it does not get ahead of that plan.
 """
 
 from math import inf
@@ -60,7 +63,8 @@ class Approaches:
         within_s = view.parts.travel.routes.longest_s * view.batteries.slowest_pace()
         first_of: Dict[str, OrderRecord] = {}
         for order in self._fleet.queue.later.upcoming(within_s, _SOONEST):
-            if order.leg_kind == OrderKind.MOVE and not order.appointment_s:
+            is_scripted = order.only_robot and order.after
+            if order.leg_kind == OrderKind.MOVE and not (order.appointment_s or is_scripted):
                 first_of.setdefault(order.place('pick'), order)
         served = {one.pick for one in self._approaches.values()}
         return [order for pick, order in first_of.items() if pick and pick not in served]
