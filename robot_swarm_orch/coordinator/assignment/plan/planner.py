@@ -31,6 +31,7 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 _ROBOTS_MAX = 128    # further busy robots are left out
 _ORDERS_PER_ROBOT, _ORDERS_MAX = 12, 256
 _TRIES_PER_ORDER, _TRIES_MAX = 40, 60  # that a new order earns, and of one planning
+_SMALL_FLEET = 24    # robots; fewer leave the leader time for more tries before they set out
 _INSERTED, _RELOCATED = 32, 10  # tasks that a planning handles even if its time is up
 _NEAREST = 4         # tasks that each planning tries to move to an idle robot
 _IDLE_PERIOD_S, _BUSY_PERIOD_S = 1.0, 3.0  # between plannings, with and without idle robots
@@ -169,7 +170,8 @@ class Planner:
             if count >= _RELOCATED and not has_time():
                 break
             search.relocate([task])
-        tries = min(self._tries + min(len(tasks) - 1, _TRIES_PER_ORDER // 2), _TRIES_MAX)
+        most = _TRIES_MAX * max(1, _SMALL_FLEET // len(self._view.state.robots))
+        tries = min(self._tries + min(len(tasks) - 1, _TRIES_PER_ORDER // 2), most)
         self._tries = max(0, self._tries - tries)
         for _ in range(tries):
             if has_time():
