@@ -67,6 +67,14 @@ def test_a_robot_that_will_be_low_stops_to_charge_and_the_next_task_goes_elsewhe
         assert [len(plan.tasks) for plan in plans] == counts
 
 
+def test_a_stop_to_charge_leads_by_a_charger_and_the_way_there_is_empty_travel():
+    tasks = (task(0, 0, 10, to_charger_s=20.0, travel_weight=3.0),
+             task(1, 10, 20, from_charger_s=40.0))
+    plan = Plan(robot(0, tasks, works_s=5.0, charge_s=100.0), tasks)
+    assert (plan.starts_s, plan.end_s(1)) == ([0.0, 134.0], 188.0)
+    assert plan.cost == pytest.approx(14 + 3 * 20 + 188)
+
+
 @pytest.mark.parametrize('terms, load, chosen', [
     ({}, 1.0, 'busy'), ({'due_s': 900.0}, 1.0, 'busy'), ({}, 0.2, 'idle'),
     ({'weight': 32.0}, 1.0, 'idle'), ({'due_s': 45.0}, 1.0, 'idle')])

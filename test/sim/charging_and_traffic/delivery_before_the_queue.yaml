@@ -45,7 +45,7 @@ step_s: 0.05
 robot: {speed_mps: 1.5, battery_drive_h: 0.161}
 world: {pick_s: 1, drop_s: 1, charge_hours: 0.01}
 orders:
-  - {order_id: o1, kind: move, pick: station_3, drop: station_2}
+  - {order_id: o1, kind: move, pick: station_3, drop: station_2, robot: r007}
   - {order_id: o2, kind: go, drop: station_4}
   - {order_id: o3, kind: go, drop: station_4}
   - {order_id: o4, kind: move, pick: station_2, drop: station_4}

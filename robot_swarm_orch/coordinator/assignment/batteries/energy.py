@@ -87,9 +87,13 @@ class Energy:
 
     def return_s(self, nodes: Sequence[int]) -> float:
         """Return the cost from the last of some nodes to the nearest charger, rounded down [s]."""
+        return self._step_s * floor(self.to_charger_s(nodes) / self._step_s)
+
+    def to_charger_s(self, nodes: Sequence[int]) -> float:
+        """Return the same as `return_s`, not rounded [s]."""
         if not self._chargers or not nodes:
             return 0.0
-        return self._step_s * floor(self._to_charger_s(nodes[-1]) / self._step_s)
+        return _finite(self._routes.to(*self._chargers).item(nodes[-1]))
 
     def way_s(self, nodes: Sequence[int]) -> float:
         """Return the same as `tail_s`, not rounded [s]."""
@@ -107,10 +111,7 @@ class Energy:
 
     def _end_s(self, nodes: Sequence[int]) -> float:
         """Return the cost of the stops, and of the trip from the last one to a charger."""
-        return STOP_S * len(nodes) + self._to_charger_s(nodes[-1])
-
-    def _to_charger_s(self, node: int) -> float:
-        return _finite(self._routes.to(*self._chargers).item(node))
+        return STOP_S * len(nodes) + self.to_charger_s(nodes)
 
     def _nodes(self, chargers: Sequence[str]) -> Tuple[int, ...]:
         return tuple(self._site.places[name].node for name in chargers)

@@ -36,6 +36,8 @@ class Task:
     travel_weight: float = 0.0  # the cost of a second of empty travel to it
     due_s: float = inf          # its deadline
     is_begun: bool = False      # a robot is on its way, so nothing can come before it
+    from_charger_s: float = 0.0  # the driving time from the nearest charger to its first stop
+    to_charger_s: float = 0.0    # and from its last stop to the nearest charger
 
 
 @dataclass(frozen=True, eq=False, slots=True)
@@ -48,7 +50,7 @@ class Robot:
     first_s: Sequence[float]  # its travel time to each task from there; inf if it cannot do it
     pace: float = 1.0         # its travel time per second of driving time
     works_s: float = inf      # how long it works from then on until it is low on charge
-    charge_s: float = 0.0     # how long it is away then
+    charge_s: float = 0.0     # how long it then stays at a charger
     length_weight: float = 0.0  # the cost of the squared length of its plan
 
 
@@ -75,18 +77,22 @@ class Plan:
         self.starts_s: List[float] = []
         node, time_s, low_s = robot.node, robot.free_s, robot.free_s + robot.works_s
         following = sum([task.weight for task in tasks])
+        charging_s = 0.0  # of a stop before the next task
         for task in tasks:
             empty_s = robot.first_s[task.column]
             if self.gaps and empty_s < inf:
-                empty_s = inf if task.is_begun else robot.pace * task.reach_s[node]
+                way_s = task.from_charger_s if charging_s else task.reach_s[node]
+                empty_s = inf if task.is_begun else robot.pace * way_s
             self.gaps.append((node, time_s, empty_s, following))
-            if time_s > low_s:  # a stop to charge; the next one is beyond any plan
-                time_s, low_s = time_s + robot.charge_s, inf
+            time_s, charging_s = time_s + charging_s, 0.0
             self.starts_s.append(time_s)
             time_s += empty_s + robot.pace * task.drive_s + task.stay_s
             self.cost += task.weight * time_s + task.travel_weight * empty_s
             if (late_s := time_s + MARGIN_S - task.due_s) > 0.0:
                 self.cost += task.weight * (LATE_WEIGHT * late_s + MISSED_S * (late_s > MARGIN_S))
+            if time_s > low_s:  # it goes to charge; the next such stop is beyond any plan
+                charging_s, low_s = robot.pace * task.to_charger_s + robot.charge_s, inf
+                self.cost += task.travel_weight * robot.pace * task.to_charger_s
             following -= task.weight
             node = node if task.end == ANYWHERE else task.end
         self.gaps.append((node, time_s, 0.0, 0.0))
@@ -104,7 +110,7 @@ class Plan:
         """
         Yield (added cost, position) where a task may add less than a bound, without new plans.
 
-        Lateness, charging and length are left out; they only add to it.
+        Lateness, charging and length are left out; they seldom lower it.
         """
         robot, tasks = self.robot, self.tasks
         empty_s, pace = robot.first_s[task.column], robot.pace

@@ -7,6 +7,7 @@ from typing import Collection, Dict, List, Mapping, Sequence
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, pair_times
+from robot_swarm_orch.coordinator.assignment.availability import SWAP_S
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet
 from robot_swarm_orch.coordinator.assignment.plan.busy_robots import SOONEST_S
 from robot_swarm_orch.coordinator.assignment.plan.cost import Robot, Task
@@ -17,7 +18,7 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 TOPPING_UP_S = 20.0
 """Counts as travel time for a robot that tops up, or waits for a charger [s]."""
 
-_LENGTH_SHARE = 0.05  # a plan of ten orders pays for a further second as for empty travel
+_LENGTH_SHARE = 0.1  # a plan of five orders pays for a further second as for empty travel
 
 
 class PlanProblem:
@@ -76,7 +77,7 @@ class PlanProblem:
         battery, works_s, charge_s = view.battery(robot.name), inf, 0.0
         if forecast.chargers and not isnan(battery):
             works_s = (battery - config.charge_below) / view.consumption(robot.name).drive
-            charge_s = view.parts.travel.routes.longest_s + (
+            charge_s = SWAP_S + (
                 config.charge_enough - config.charge_below) / forecast.charge_rate(robot.name)
         return Robot(robot.name, robot.node, robot.free_in_s, first_s.data, robot.pace,
                      max(0.0, works_s - robot.free_in_s), charge_s, self._length_weight)

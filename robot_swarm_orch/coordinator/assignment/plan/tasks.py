@@ -42,6 +42,7 @@ class _Way(NamedTuple):
     nodes: Sequence[int]  # of its stops
     drive_s: float
     is_exact: bool        # otherwise `drive_s` is an upper bound
+    from_charger_s: float
 
 
 class Tasks:
@@ -53,6 +54,7 @@ class Tasks:
         self._routes = view.parts.travel.routes
         self._ways: Dict[str, _Way] = {}
         self._searches = 0
+        self._chargers = [view.site.places[name].node for name in view.site.chargers]
 
     def learn(self, orders: Sequence[OrderRecord], searches: int) -> List[OrderRecord]:
         """
@@ -94,7 +96,8 @@ class Tasks:
                          order.appointment_s - now_s - way.drive_s)
             end = way.nodes[-1] if way.nodes else ANYWHERE
             tasks.append(Task(order.order_id, column, way.reach_s, way.drive_s, stay_s, end,
-                              weight, travel_weight * min(weight, 1.0), due_s, bool(order.robot)))
+                              weight, travel_weight * min(weight, 1.0), due_s, bool(order.robot),
+                              way.from_charger_s, self._starts.energy.to_charger_s(way.nodes)))
         return tasks
 
     def _way(self, order: OrderRecord, last: Optional[_Way]) -> Optional[_Way]:
@@ -107,7 +110,8 @@ class Tasks:
         if reach_s is None:
             return last
         nodes = self._starts.nodes_of(order)
-        return _Way(order.index, lane, goals, reach_s.data, nodes, 0.0, False)
+        from_charger_s = float(reach_s[self._chargers].min(initial=self._routes.longest_s))
+        return _Way(order.index, lane, goals, reach_s.data, nodes, 0.0, False, from_charger_s)
 
     def _with_drive(self, way: _Way) -> _Way:
         """Return a way with its driving time, which is exact if the searches last."""
@@ -132,7 +136,7 @@ class Tasks:
         """Return upper bounds, with which an order stays the next one of its idle robot."""
         reach_s, nodes = self._everywhere(self._routes.longest_s), self._starts.nodes_of(order)
         return self._with_drive(
-            _Way(order.index, self.lane(order), (), reach_s.data, nodes, 0.0, False))
+            _Way(order.index, self.lane(order), (), reach_s.data, nodes, 0.0, False, reach_s[0]))
 
     def _everywhere(self, time_s: float) -> np.ndarray:
         return np.broadcast_to(time_s, self._view.site.node_count)
