@@ -27,8 +27,7 @@ from robot_swarm_orch.types import OrderKind
 _WATCH_S = 0.5
 _WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
 _WATCH_ROUNDS = 8    # a large fleet gets more at once, so that all are seen in so many decisions
-_STANDS_S = 3.0      # a robot that has not moved for this long is waiting
-_HELD_S = 30.0       # and after this long, it is held up
+_HELD_S = 30.0       # a robot that has not moved for this long is held up
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
 
@@ -144,7 +143,7 @@ class EnergyManager:
         return []
 
     def _must_charge(self, order: OrderRecord) -> bool:
-        """Return whether a robot lacks charge for its leg; while it drives it may use reserve."""
+        """Return whether a robot lacks charge for its leg; one that gets on may use reserve."""
         forecast, name = self._forecast, order.robot
         report, needs = self._view.report(name), forecast.for_leg(order)
         if report is None or not forecast.chargers_of(name):
@@ -156,12 +155,13 @@ class EnergyManager:
         keeps = self._keeps(order)
         if self._view.is_dense:  # every trip has waits, and a recall wastes all robots' moves
             return report.battery < needs + keeps * 0.3
-        stood_s = self._view.now_s - self._moved_s[name]
-        keeps *= 0.9 if stood_s >= _STANDS_S else 0.4
+        if self._is_held_up(name):
+            return report.battery < needs + keeps * 0.9
         # A short wait in traffic costs no more than one in the chargers' queue would.
-        if stood_s < _HELD_S:
-            keeps = min(keeps, self._reserve)
-        return report.battery < needs + keeps
+        return report.battery < needs + min(keeps * 0.4, self._reserve)
+
+    def _is_held_up(self, robot: str) -> bool:
+        return bool(self._view.now_s - self._moved_s[robot] >= _HELD_S)
 
     def _recall(self, order: OrderRecord) -> List[object]:
         forecast, name = self._forecast, order.robot
@@ -172,8 +172,8 @@ class EnergyManager:
             if to_charger < battery and not (is_futile or forecast.is_full(name)):
                 self.loaded[name] = self._needs(order)
             return []
-        if self._view.why_not_begin(name) or order.state == saga.State.WORKING and (
-                self._view.now_s - self._moved_s[name] < _HELD_S):
+        is_at_work = order.state == saga.State.WORKING and not self._is_held_up(name)
+        if is_at_work or self._view.why_not_begin(name):
             return []
         released = self._release(
             order, OrderReason.MUST_CHARGE(robot=name, percent=100 * self._view.battery(name)))
