@@ -10,7 +10,7 @@ Times are in seconds from now.
 
 from dataclasses import dataclass
 from math import inf
-from typing import Iterator, List, Sequence, Tuple
+from typing import Iterator, List, Optional, Sequence, Tuple
 
 LATE_WEIGHT, MARGIN_S = 7.5, 15.0
 """Seconds of waiting that a second of lateness is worth, from this long before a deadline [s]."""
@@ -66,15 +66,17 @@ class Plan:
     The tasks of one robot in turn, with their `cost`; that is inf if it cannot do them.
 
     gaps: one before each task, and one at the end. starts_s: when it sets out for each task.
+    charges_at: the position of the gap in which it charges, if any.
     """
 
-    __slots__ = ('robot', 'tasks', 'cost', 'gaps', 'starts_s')
+    __slots__ = ('robot', 'tasks', 'cost', 'gaps', 'starts_s', 'charges_at')
 
     def __init__(self, robot: Robot, tasks: Tuple[Task, ...]):
         """Work out the times."""
         self.robot, self.tasks, self.cost = robot, tasks, 0.0
         self.gaps: List[Gap] = []
         self.starts_s: List[float] = []
+        self.charges_at: Optional[int] = None
         node, time_s, low_s = robot.node, robot.free_s, robot.free_s + robot.works_s
         following = sum([task.weight for task in tasks])
         charging_s = 0.0  # of a stop before the next task
@@ -93,6 +95,7 @@ class Plan:
             if time_s > low_s:  # it goes to charge; the next such stop is beyond any plan
                 charging_s, low_s = robot.pace * task.to_charger_s + robot.charge_s, inf
                 self.cost += task.travel_weight * robot.pace * task.to_charger_s
+                self.charges_at = len(self.gaps)
             following -= task.weight
             node = node if task.end == ANYWHERE else task.end
         self.gaps.append((node, time_s, 0.0, 0.0))
@@ -119,7 +122,8 @@ class Plan:
         work_s = pace * task.drive_s + task.stay_s
         for position, (node, time_s, before_s, following) in enumerate(self.gaps):
             if position:
-                empty_s = pace * task.reach_s[node]
+                is_charged = position == self.charges_at
+                empty_s = pace * (task.from_charger_s if is_charged else task.reach_s[node])
             added = task.weight * (time_s + empty_s + work_s) + task.travel_weight * empty_s
             if position < len(tasks):
                 after = tasks[position]
