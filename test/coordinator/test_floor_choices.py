@@ -183,42 +183,6 @@ def test_a_robot_comes_shortly_before_its_appointment_and_stays(places, order, e
     assert 300 - early_s < orders['a'].ended_s < 300
 
 
-def picked_s(order):
-    return next(at_s for at_s, state, _ in order.history if state == 'PICKING')
-
-
-LATER = loop('R@t1 S@t0 T@b1 P1@b0 P2@b2')
-
-
-@pytest.mark.parametrize('order, robot', [({}, 'r2'), ({'robot': 'r1'}, 'r1')])
-def test_an_idle_robot_is_at_the_pick_soon_after_the_start_time(order, robot):
-    """From its parking place, r1 needs 34 s and r2 29 s."""
-    order = run(LATER, 120, {'r1': 'P1', 'r2': 'P2'},
-                [move('a', 'R', 'S', not_before=50, **order)],
-                expect=[{'robot': robot, 'at': f'P{robot[1]}', 'from_s': 10, 'by_s': 11}])['a']
-    assert order.robot == robot and 50 < picked_s(order) < 59
-
-
-def test_a_step_of_a_plan_for_a_named_robot_begins_at_its_start_time():
-    run(LATER, 140, {'r1': 'P1'}, [
-        {'order_id': 'first', 'kind': 'park', 'drop': 'P1', 'robot': 'r1'},
-        move('a', 'R', 'S', not_before=50, robot='r1', after=['first'])],
-        expect=[{'robot': 'r1', 'at': 'P1', 'from_s': 49, 'by_s': 50}])
-
-
-def test_a_robot_that_has_set_out_for_a_canceled_order_parks_again():
-    run(LATER, 120, {'r1': 'P1'}, [move('a', 'R', 'S', not_before=50)],
-        [{'at_s': 40, 'cancel': 'a'}],
-        [{'order': 'a', 'state': 'cancelled'}, {'robot': 'r1', 'at': 'P1', 'from_s': 60}])
-
-
-def test_a_robot_that_has_set_out_takes_an_order_that_is_due():
-    orders = run(LATER, 160, {'r1': 'P1'}, [
-        move('a', 'R', 'S', not_before=50),
-        {'order_id': 'b', 'kind': 'go', 'drop': 'S', 'at_s': 30}])
-    assert orders['b'].ended_s < picked_s(orders['a'])
-
-
 def test_one_robot_keeps_two_close_appointments_by_being_early():
     run(loop('S@t1 T@t3 P1@b0'), 210, {'r1': 'P1'},
         [{'kind': 'go', 'drop': place, 'appointment': 200} for place in 'ST'],

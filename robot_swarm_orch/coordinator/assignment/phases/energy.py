@@ -31,6 +31,7 @@ class Charge(Phase):
         idle = [one.name for one in round_.idle if one.name not in self.state.pauses.newcomers]
         may_top_up = [name for name in idle
                       if self.view.has_idled(name) and not fleet.appointments.stays(name)
+                      and name not in round_.approaches
                       ] if round_.load < _LOW_LOAD and self.view.config.top_up_below else []
         begun = list(filter(self._awaits_charger, self.view.running()))
         wanted = self.each([*begun, *queue.oldest_first(queue.held_to_charge)],

@@ -60,7 +60,7 @@ class Round:
 
     idle: the robots that could start on something new. load: the smoothed share of robots that
     work; a new leader assumes a busy fleet. charge_targets: the charge that robots need for the
-    orders that the last match has left.
+    orders that the last match has left. approaches: where robots are to wait for later orders.
     """
 
     def __init__(self, fleet: Fleet, idle: Sequence[Candidate] = (),
@@ -69,6 +69,7 @@ class Round:
         self.idle, self.claims = idle, Claims()
         self.trips = TripSchedule(fleet.view, fleet.rules, fleet.queue.urgency_s)
         self.charge_targets: Dict[str, float] = last.charge_targets if last else {}
+        self.approaches: Dict[str, str] = last.approaches if last else {}
         self.load: float = 1.0
         self.at_s: float = fleet.view.now_s if last else inf
         if last:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Sends the robots that do not work to charge, park or wait, and lets loaded ones continue."""
 
-from typing import Collection, Dict, List, Tuple
+from typing import Collection, Dict, List, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment import diversions, parking
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
@@ -53,11 +53,10 @@ class Rest(Phase):
             with WorkingOn(self.state.live[order_id]):
                 if place := parking.place_to_wait(view, name, wait, places.values()):
                     places[name] = place
-        for name, place in self._approaches.places(self._spare(round_), places.values()).items():
-            early.append(name)
-            if self.state.robots[name].parking != place:
-                places[name] = place
-        robots, leaving = self._to_park(round_, places, early)
+        round_.approaches = self._approaches.places(self._spare(round_), places.values())
+        places.update((name, place) for name, place in round_.approaches.items()
+                      if self.state.robots[name].parking != place)
+        robots, leaving = self._to_park(round_, places, [*early, *round_.approaches])
         places.update(self._returns(robots, {*leaving, *plan.busy, *plan.waiting}, places))
         robots = [robot for robot in robots if robot.name not in places]
         low = {*plan.waiting, *plan.cut_off}
@@ -73,12 +72,12 @@ class Rest(Phase):
                     places[name] = place
         return places
 
-    def _spare(self, round_: Round) -> List[str]:
+    def _spare(self, round_: Round) -> Set[str]:
         """Return the idle robots that have no order, appointment or need to charge."""
         plan = self.fleet.charging.plan
         needed = {*plan.busy, *plan.waiting, *plan.cut_off, *plan.to_charge, *plan.leaving,
                   *round_.claims.early, *self.state.pauses.newcomers}
-        return [robot.name for robot in round_.unclaimed if robot.name not in needed]
+        return {robot.name for robot in round_.unclaimed} - needed
 
     def _aside(self, name: str, taken: Collection[str]) -> str:
         """Return where a robot stands that has no place; a low one stops rather than drive far."""
@@ -106,12 +105,12 @@ class Rest(Phase):
         loaded = [name for name in waiting
                   if commands.is_loaded(state, name) and not view.why_not_begin(name)]
         idle = [robot for robot in round_.unclaimed if robot.name not in state.pauses.newcomers]
-        robots, leaving = [], []
+        robots, leaving, must_leave = [], [], {*plan.leaving, *self._approaches.recalled}
         for robot in idle + self.each(loaded, lambda name: [self.fleet.rules.candidate(name)]):
             name, record = robot.name, state.robots[robot.name]
             if name in places:
                 continue
-            if name in plan.leaving or diversions.has_lost_its_place(view, name) or (
+            if name in must_leave or diversions.has_lost_its_place(view, name) or (
                     name in loaded and name not in early and not record.parking) or (
                     record.open is None and view.site.deep_lane_at(robot.node)):
                 leaving.append(name)
