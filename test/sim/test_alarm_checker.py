@@ -48,6 +48,10 @@ def test_the_fleet_passes_and_a_planted_bug_is_found(plant, script, finding, mon
     assert any(finding in text for text in findings(**script))
 
 
+def test_a_slow_paused_robot_may_finish_its_reserved_route():
+    assert findings('drill', robot={'speed_mps': 0.2}, events=[{'at_s': 1, 'pause': 'r1'}]) == ()
+
+
 def enrolled_at(node):
     return [{'at_s': 5, 'kill': 'r1', 'for_s': 5}, {'at_s': 9, 'clear': 'r1'},
             {'at_s': 11, 'enrol': {'robot': 'r1', 'node': node}}]

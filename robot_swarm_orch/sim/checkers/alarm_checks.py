@@ -22,7 +22,8 @@ class AlarmChecker(Checker):
         self.areas: FrozenSet[str] = frozenset()  # '' is the whole site
         self._site_hash = 0
         self._outside: Set[str] = set()  # robots that were seen without a node of the areas
-        self._held: Dict[str, Tuple[float, int]] = {}  # robot -> since when, and its last command
+        # robot -> since when, its last command, and what it had reserved then
+        self._held: Dict[str, Tuple[float, int, FrozenSet[int]]] = {}
         self._idle_s: Dict[str, float] = {}  # robot -> since when it has idled in an escape route
 
     def begin(self, area: str) -> None:
@@ -57,11 +58,14 @@ class AlarmChecker(Checker):
             self._held.pop(robot, None)
             self._idle_s.pop(robot, None)
             return
-        since_s, command = self._held.get(robot, (now_s, report.command_seq))
-        self._held[robot] = since_s, report.command_seq
+        since_s, command, had = self._held.get(robot) or (
+            now_s, report.command_seq, frozenset(reserved))
+        self._held[robot] = since_s, report.command_seq, had
         # A robot whose reserved route ends in a refuge drives there, also if that was its goal.
         has_refuge = report.goal in site.refuges and report.goal in reserved
         drives_on = is_moving and report.goal >= 0 and not has_refuge
+        # One that is sent nowhere finishes its reserved route, which takes a slow one long.
+        drives_on = drives_on and not (had.issuperset(reserved) and self._may_stay(robot, node))
         if now_s - since_s > OBEYS_S and report.order_id and (
                 report.command_seq != command or drives_on):
             self.report(now_s, f'{robot} works on {report.order_id} at {where} during an alarm',
