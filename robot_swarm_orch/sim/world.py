@@ -45,6 +45,7 @@ from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
 from robot_swarm_orch.sim.hardware.pose_bias import PoseBias
 from robot_swarm_orch.sim.hardware.scanner import Scanner
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.outlines import gaps_to
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Odometry, Pose, Scan
 from robot_swarm_orch.util.compiled import compiled, each, IS_COMPILED
 from robot_swarm_orch.util.proximity import mark_within
@@ -269,7 +270,14 @@ class World:
         """Return the floor that each robot needs to stop."""
         stop_m = self.v * (self.config.react_s + _NOTICE_S
                            + 0.5 * np.abs(self.v) / self.brakes.now_mps2)
-        return RobotZones(self.x + 1j * self.y, stop_m * np.exp(1j * self.yaw), self.radii_m)
+        return RobotZones(self.x + 1j * self.y, stop_m * np.exp(1j * self.yaw), self.radii_m,
+                          self._to_body_m)
+
+    def _to_body_m(self, robot: int, point: complex) -> float:
+        offset = point - complex(self.x.item(robot), self.y.item(robot))
+        if polygon := self.polygon(robot):
+            return float(gaps_to(polygon, offset * np.exp(-1j * self.yaw.item(robot)))[0])
+        return float(abs(offset) - self.radii_m.item(robot))
 
     def _pose_errors(self, rng):
         """Yield the error of localisation (2, n) for each step [m]; many are drawn at once."""

@@ -116,6 +116,14 @@ def test_a_person_within_a_turning_circle_walks_straight_out_and_not_along_the_b
     assert abs(goal.real - 4.0) < 0.45 * (goal.imag - 0.9)
 
 
+def test_a_forklift_between_the_fronts_of_two_trucks_leaves_sideways():
+    def to_front_m(robot, point):
+        return abs(complex(abs(point.real - 2.9 * robot) - 0.65, max(0.0, abs(point.imag) - 0.4)))
+    zones = RobotZones(np.array([0j, 2.9 + 0j]), np.zeros(2), np.full(2, 0.77), to_front_m)
+    goal = zones.exit_path(1.36 + 0j, 0.6, FloorPlan(SITE, ()))[-1]
+    assert goal.real == pytest.approx(1.36) and abs(goal.imag) > 3.0
+
+
 @pytest.mark.parametrize('stop_m, phase', [(0.0, Phase.STAYING), (2.0, Phase.EXPECTED)])
 def test_a_person_does_not_step_into_a_stopping_distance(stop_m, phase):
     person = Visitor(1, Visit(0.0, 'person', 0.3, 1.2, 60.0, (6 + 3j, 6 + 0j), (6 + 0j,)))

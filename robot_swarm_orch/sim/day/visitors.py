@@ -12,7 +12,7 @@ from cmath import phase
 from enum import auto, Enum
 from math import inf
 from random import Random
-from typing import Callable, List, NamedTuple, Sequence, Tuple, Union
+from typing import Callable, List, NamedTuple, Optional, Sequence, Tuple, Union
 
 import numpy as np
 from robot_swarm_orch.sim.day.floor_plan import FloorPlan
@@ -31,11 +31,16 @@ _RAYS = np.outer(np.exp(2j * np.pi * np.arange(16) / 16), np.arange(0.25, 12.1, 
 
 
 class RobotZones(NamedTuple):
-    """For each robot: its center, the vector to where it could stop, and its radius [m]."""
+    """
+    For each robot: its center, the vector to where it could stop, and its radius [m].
+
+    to_body_m(robot, point): the distance to its true body, if that is known.
+    """
 
     centers: np.ndarray
     stops: np.ndarray
     radii_m: np.ndarray
+    to_body_m: Optional[Callable[[int, complex], float]] = None
 
     def touched_by(self, point: Union[complex, np.ndarray], radius_m: float) -> np.ndarray:
         """Return for each robot whether a circle is too near; round zones allow for bends."""
@@ -50,11 +55,12 @@ class RobotZones(NamedTuple):
             for point in (self.centers[index], self.centers[index] + self.stops[index]))
 
     def _passes_corner(self, start: complex, end: complex, radius_m: float) -> bool:
-        """Return whether a step within a robot's turning circle does not lead straight out."""
-        outward = start - self.centers
-        outward = outward[np.abs(outward) < self.radii_m + radius_m]
-        turns_rad = np.abs(np.angle((end - start) * outward.conj()))
-        return bool((turns_rad > _OUTWARD_RAD).any())
+        """Return whether a step within a robot's turning circle leads toward its body."""
+        outward, to_body_m = start - self.centers, self.to_body_m
+        is_inside = np.abs(outward) < self.radii_m + radius_m
+        is_across = np.abs(np.angle((end - start) * outward.conj())) > _OUTWARD_RAD
+        return any(to_body_m is None or to_body_m(robot, end) < to_body_m(robot, start)
+                   for robot in (is_inside & is_across).nonzero()[0].tolist())
 
     def is_near(self, point: complex, radius_m: float) -> bool:
         """Return whether a circle is too near to a robot to appear or disappear."""
