@@ -85,8 +85,8 @@ class Fleet(SimFleet):
         return self.judges.violations()
 
 
-@pytest.mark.parametrize('seed', (1, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
-                                       for seed in range(2, 8))))
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('seed', range(1, 8))
 def test_escape_routes_get_clear_though_words_are_lost_and_the_leader_dies(seed, capsys):
     fleet = Fleet(30, seed, loss_ratio=0.1)
     fleet.run(15.0)

@@ -13,6 +13,7 @@ from robot_swarm_orch.site import load_site
 pytestmark = pytest.mark.tier('commit')
 
 
+@pytest.mark.tier('rotation')
 def test_small_robots_alone_work_where_streets_lie_close_and_none_touch():
     site = load_site(with_shelves(
         {'name': 'hall', 'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}}, 'r00[1-5]'))

@@ -52,6 +52,7 @@ def test_first_fleet(tmp_path):
     assert not (tmp_path / 'swarm-shards').exists()
 
 
+@pytest.mark.tier('rotation')
 @needs_curl
 def test_failover(tmp_path):
     steps = parse_steps(read_page('failover'))

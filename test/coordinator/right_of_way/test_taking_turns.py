@@ -65,7 +65,7 @@ def test_a_robot_that_is_paused_lends_no_turn_to_those_who_drive_past():
     assert floor.decide() == {1: ('x', 'e1')}
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_the_far_end_of_a_lane_gets_on_although_six_full_streets_join_it():
     lane, joins = street(80), range(3, 21, 3)
     sides = [[(x, y) for y in range(6, -1, -1)] for x in joins]

@@ -76,6 +76,7 @@ def test_no_robot_moves_without_a_majority_though_words_of_its_dead_leader_arriv
     assert fault['safe_stop_s'] > 0.0
 
 
+@pytest.mark.tier('rotation')
 def test_coordinators_are_restarted_one_after_another(tmp_path):
     report, kinds = chaos(tmp_path, 'rolling', 40)
     assert [fault['exit_status'] for fault in kinds['restart']] == [0, 0, 0]
@@ -83,6 +84,7 @@ def test_coordinators_are_restarted_one_after_another(tmp_path):
                if process['name'].startswith('coordinator'))
 
 
+@pytest.mark.tier('rotation')
 def test_a_dead_coordinator_is_replaced_and_an_emptied_one_catches_up(tmp_path):
     _, kinds = chaos(tmp_path, 'replace', 50)
     assert kinds['replace'][0]['group_changed_s'] > 0.0
