@@ -44,10 +44,13 @@ class SimulatedRangeInput:
         Forget the last scans of 2D lidars if the simulator has put the robot elsewhere at once.
 
         A real robot is carried, or rides in a cabin, so its view never changes like under a cover.
+        A lidar that was found frozen stays so.
         """
         before, self._at = self._at, self._lidars[0].robot_at
         if before is not None and abs(self._at - before) > _JUMP_M:
             for number, lidar in enumerate(self._lidars):
                 if not lidar.setup.profile.rings_deg:
-                    self._sensors[number] = RangeSensor(lidar.setup.model, self._stale_s)
+                    sensor = RangeSensor(lidar.setup.model, self._stale_s)
+                    sensor.frozen_scans = self._sensors[number].frozen_scans
+                    self._sensors[number] = sensor
                     lidar.drop_pending()

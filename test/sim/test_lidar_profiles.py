@@ -140,6 +140,14 @@ def test_a_robot_that_is_set_down_elsewhere_is_not_blind():
     assert not np.isnan(run.fleet.robots['r001'].agent.situation.scan.ranges_m).any()
 
 
+def test_a_frozen_lidar_stays_frozen_when_its_robot_is_set_down_elsewhere():
+    run = prepare('lds01', events=[{'at_s': 3, 'freeze_lidar': 'r001'}])
+    run.advance(6.0)
+    run.fleet.world.set_down(0, Pose(9.0, 0.0, 0.0))
+    run.advance(0.3)
+    assert run.fleet.robots['r001'].agent.situation.scan.frozen
+
+
 def reading(lidars, *obstacles, **keys):
     fleet = prepare(lidars, **keys).fleet
     fleet.world.obstacles = obstacles
