@@ -3,10 +3,11 @@
 """
 Keeps batteries from running empty: takes robots off their orders in time, and has them charge.
 
-A robot finishes its leg first, unless that would take its reserve. One that is held up before the
-pick also keeps charge to queue at the chargers. A recalled robot releases its order for any robot;
-after the pick it keeps order and load, charges, and continues. It does not matter what it waits
-for. A pick, a drop or an action that must not be repeated is never interrupted.
+A robot finishes its leg first, and may use part of its reserve for that. One that is held up keeps
+the reserve, and before the pick also charge to queue at the chargers.
+
+A recalled robot releases its order for any robot; after the pick it keeps order and load, charges,
+and continues. A pick, a drop or an action that must not be repeated is never interrupted.
 """
 
 from math import inf
