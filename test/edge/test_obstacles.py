@@ -73,6 +73,36 @@ def test_a_robot_turns_back_before_a_box_and_goes_round_it():
     assert hall.nearest_m > CONFIG.footprint_radius_m
 
 
+def deep_lane_site():
+    """Return a street n0, n1, n2 that ends in a deep lane of n3 and n4."""
+    return load_site({
+        'name': 'deep', 'nodes': {f'n{i}': [2.5 * i, 0.0] for i in range(5)},
+        'edges': [[f'n{i}', f'n{i + 1}'] for i in range(4)],
+        'places': {'front': ['storage', 'n3'], 'back': ['storage', 'n4']},
+        'deep_lanes': {'lane': {'places': ['front', 'back'], 'access': 'lifo'}}})
+
+
+def test_a_robot_that_leaves_a_deep_lane_does_not_back_into_the_place_where_it_was():
+    hall = Hall(deep_lane_site(), node=2)
+    hall.send(3)
+    assert hall.run(20.0, hall.is_there) < inf
+    hall.things.append((5.4, 0.0, 0.2))
+    hall.send(0)
+    hall.run(30.0)
+    assert hall.barred and hall.rig.base.x < 6.5
+
+
+def test_a_robot_that_enters_a_deep_lane_backs_out_from_an_obstacle_each_time():
+    hall = Hall(deep_lane_site(), node=2)
+    hall.send(4)
+    for _ in range(2):
+        hall.things.append((9.6, 0.0, 0.2))
+        assert hall.run(40.0, lambda: hall.rig.base.x > 8.5) < inf
+        assert hall.run(90.0, lambda: hall.rig.base.x < 7.6) < inf
+        hall.things.clear()
+        assert hall.run(15.0, lambda: hall.rig.base.x > 7.8) < inf
+
+
 def test_a_robot_that_let_go_of_the_node_behind_asks_for_it_before_it_turns_back():
     hall = Hall(line_site(4, 4.0), (7.3, 0.0, 0.2))
     rig = hall.rig

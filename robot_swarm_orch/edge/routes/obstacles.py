@@ -78,6 +78,7 @@ class Obstacles:
         self._stop: Optional[_Stop] = None
         self._last_stop: Optional[_Stop] = None
         self._node = -1                          # the last one passed
+        self._came_from = -1                     # the one before; backing out does not count
         self._backs_along: Optional[Way] = None  # reaching its end does not show that it is free
         self._survey_due_s = self._decision_due_s = -inf
 
@@ -97,8 +98,10 @@ class Obstacles:
             self._report_stop(now_s, body, track, safety)
         if track.nodes[0] != self._node:
             lane = self._node, track.nodes[0]
-            if lane != self._backs_along and lane in self.edges:  # not one that it has passed
-                self.see_clear(now_s, lane)
+            if lane != self._backs_along:
+                self._came_from = self._node
+                if lane in self.edges:
+                    self.see_clear(now_s, lane)
             self._node, self._backs_along = track.nodes[0], None
         self._read_board(now_s, track.roadmap.site)
 
@@ -248,8 +251,8 @@ class Obstacles:
                 stop.turns_back, self._decision_due_s = False, now_s + self._config.replan_after_s
             return False
         back, waited_s = (stop.lane[1], stop.lane[0]), now_s - stop.since_s
-        if not track.roadmap.site.driving_of(self._robot).speed_mps(*back):
-            return False  # it may not turn here, and cannot reverse
+        if not self._can_drive(track.roadmap.site, back):
+            return False
         if (not stop.turns_back and waited_s >= self._config.replan_after_s
                 and now_s >= self._decision_due_s):
             self._decision_due_s = now_s + _PERIOD_S
@@ -263,6 +266,14 @@ class Obstacles:
             track.nodes = self._backs_along = back
             self._node = back[0]
         return bool(self.behind)
+
+    def _can_drive(self, site: Site, back: Way) -> bool:
+        """Return whether the robot may return along its lane, and no load can be in the way."""
+        ahead, behind = back
+        # Where it has reversed in a deep lane, it may have set a load down or left one.
+        if site.deep_lane_at(behind) is not None and self._came_from in (ahead, -1):
+            return False
+        return bool(site.driving_of(self._robot).speed_mps(*back))
 
     def step_out(self, roadmap: Roadmap, node: int, leads_on: Callable[[int], bool]) -> int:
         """Return the next node against one-way lanes towards one that leads on; -1 if none is."""
