@@ -23,7 +23,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen, unseen_ahead
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
-from robot_swarm_orch.edge.safety import Limiter, scan_detail, Situation, SURVEY_M
+from robot_swarm_orch.edge.safety import hidden_edge_m, Limiter, scan_detail, Situation, SURVEY_M
 from robot_swarm_orch.edge.track.goal_regions import yaw_jump_rad
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.footprints import Polygon
@@ -213,13 +213,21 @@ class PolygonLimiter(Limiter):
         if s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
         way = self._way(s) - body.pose.yaw_rad
-        ahead = _travel_m(self._polygon, points, way - self._lead_rad)
+        edges = self._with_hidden_edges(points, way - self._lead_rad, scan.angle_step_rad)
+        ahead = _travel_m(self._polygon, edges, way - self._lead_rad)
         speed = max(body.motion.speed_mps, s.wanted.speed_mps)
         hidden = self._unseen_m(scan, way + turned, way - self._lead_rad,
                                 self._needed_m(speed) + speed * age)
         room = min(ahead, hidden) - body.motion.speed_mps * age
         return (self._approach_mps(room, self._margin_m), Reason.SCAN,
                 scan_detail(round(float(min(ahead, hidden)), 2), hidden < ahead), False)
+
+    def _with_hidden_edges(self, points: np.ndarray, way: float, step_rad: float) -> np.ndarray:
+        """Return points in the body's frame, as near to its path as their objects may reach."""
+        seen = points * _turn(-way)
+        beyond_m = seen.real - self.config.footprint_radius_m  # the front may be that far ahead
+        edges_m = hidden_edge_m(beyond_m, seen.imag, step_rad)
+        return np.asarray(points - 1j * np.clip(seen.imag, -edges_m, edges_m) * _turn(way))
 
     def _bars_turn(self, s: Situation, points: np.ndarray) -> bool:
         if not self._polygon or s.body is None:

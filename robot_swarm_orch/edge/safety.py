@@ -209,6 +209,17 @@ def limit_yaw(wanted: Motion, max_radps: float) -> Motion:
     return Motion(wanted.speed_mps * (max_radps / abs(rate)), copysign(max_radps, rate))
 
 
+def hidden_edge_m(ahead_m: np.ndarray, left_m: np.ndarray, step_rad: float) -> np.ndarray:
+    """
+    Return how much nearer to the path to take the returns of a coarse lidar.
+
+    An object that faces the robot may end anywhere before the next beam, and the corridor allows
+    for only a hand's breadth. The result fades towards the robot's side, so it never stops it.
+    """
+    slant = np.minimum(left_m ** 2 / np.maximum(ahead_m ** 2, 1e-6), 1.0)
+    return np.maximum(ahead_m * (1.0 + slant) * abs(step_rad) - _BREADTH_M, 0.0)
+
+
 @lru_cache(maxsize=2048)
 def scan_detail(distance_m: float, is_blind: bool = False) -> str:
     """Return the laser's detail. It is needed on each tick, so round the distance to 0.01 m."""
@@ -316,7 +327,7 @@ class Limiter:
         if s.base.corner is not None and s.base.turns_soon(body.pose):
             ahead = self._round_m(s, ranges, turn + self._way(s))
         else:
-            ahead = self._ahead_m(scan, ranges, turn, radius)
+            ahead = self._ahead_m(scan, ranges, turn, radius, scan.angle_step_rad)
         is_blind = hidden < ahead
         if is_blind:
             ahead = hidden
@@ -359,18 +370,20 @@ class Limiter:
         room = places.real - GRID_M - np.sqrt(np.maximum(radius ** 2 - places.imag ** 2, 0.0))
         return max(0.0, float(room.min(initial=_BEYOND_ANY_SCAN_M)) - 1e-9)
 
-    def _ahead_m(self, scan, ranges, turn, radius):
+    def _ahead_m(self, scan, ranges, turn, radius, step_rad=0.0):
         """Return how far the footprint may go along the corridor before it meets a scan point."""
-        return self._corridor_m(*self._points(scan, ranges), turn, radius)
+        return self._corridor_m(*self._points(scan, ranges), turn, radius, step_rad)
 
-    def _corridor_m(self, x, y, turn, radius):
+    def _corridor_m(self, x, y, turn, radius, step_rad=0.0):
         """
         Return the same for any points, which `turn` brings into the frame of the corridor.
 
-        Of a point at the side a robot that stops short of it can still turn.
+        Of a point at the side a robot that stops short of it can still turn. step_rad: between
+        the beams that found the points.
         """
         along, left = x * cos(turn) - y * sin(turn), x * sin(turn) + y * cos(turn)
-        hit = (np.abs(left) < radius + _BREADTH_M) & (along > 0.0)
+        left = np.maximum(np.abs(left) - hidden_edge_m(along, left, step_rad), 0.0)
+        hit = (left < radius + _BREADTH_M) & (along > 0.0)
         left = left[hit]
         if not left.size:
             return _BEYOND_ANY_SCAN_M

@@ -23,17 +23,17 @@ BEAMS = 72
 LINE = Roadmap(line_site())
 
 
-def scan(points=(), taken_s=100.0, x=0.0, y=0.0, yaw=0.0):
+def scan(points=(), taken_s=100.0, x=0.0, y=0.0, yaw=0.0, beams=BEAMS):
     """Return a scan that sees discs (x, y, radius) from a pose, and nothing else."""
-    angles = -pi + 2 * pi / BEAMS * np.arange(BEAMS)
-    ranges = np.full(BEAMS, inf)
+    angles = -pi + 2 * pi / beams * np.arange(beams)
+    ranges = np.full(beams, inf)
     for px, py, radius in points:
         along = (px - x) * np.cos(angles + yaw) + (py - y) * np.sin(angles + yaw)
         across = (py - y) * np.cos(angles + yaw) - (px - x) * np.sin(angles + yaw)
         hit = (np.abs(across) < radius) & (along > 0)
         depth = along - np.sqrt(np.maximum(radius ** 2 - across ** 2, 0.0))
         ranges = np.where(hit, np.minimum(ranges, depth), ranges)
-    return Scan(ranges, -pi, 2 * pi / BEAMS, 10.0, taken_s)
+    return Scan(ranges, -pi, 2 * pi / beams, 10.0, taken_s)
 
 
 def peer(x, y, speed=0.0, yaw=0.0, heard_s=10.0):
@@ -147,6 +147,18 @@ def test_speed_before_an_obstacle_lets_the_stop_fit_with_the_margin(ahead):
     assert min(spare_on_time, spare_if_hung) == pytest.approx(0.0, abs=0.01)
 
 
+@pytest.mark.parametrize('side', [1.0, -1.0])
+def test_a_box_that_reaches_into_the_path_slows_the_robot_wherever_the_beams_fall(side):
+    edge_m = CONFIG.footprint_radius_m - 0.01
+    angles = -pi + 2 * pi / BEAMS * np.arange(BEAMS)
+    for ahead in np.arange(0.9, 1.5, 0.02):
+        left = side * ahead * np.tan(angles)
+        is_hit = (np.cos(angles) > 0.0) & (edge_m < left) & (left < edge_m + 0.5)
+        seen = replace(scan(), ranges_m=np.where(is_hit, ahead / np.cos(angles), inf))
+        allowed = limit(situation(x=4.0, scan=seen)).speed_limit_mps
+        assert stop_distance_m(allowed, CONFIG.react_s, CONFIG.brake_mps2) < ahead
+
+
 def test_an_old_scan_counts_as_nearer_by_the_way_driven_since():
     seen = [(7.0, 0.0, 0.3)]
     fresh = limit(situation(scan=scan(seen)))
@@ -221,7 +233,7 @@ def test_robots_beside_and_behind_limit_nothing(where):
 @pytest.mark.parametrize('yaw', [0.0, 0.3, -0.5])
 def test_the_corridor_lies_along_the_edge_whatever_the_heading(yaw):
     body = Odometry(Pose(4.0, 0.0, yaw), Motion(0.5, 0.0), 100.0)
-    seen = scan([(6.0, 1.6, 0.75)], x=4.0, yaw=yaw)
+    seen = scan([(6.0, 1.6, 0.75)], x=4.0, yaw=yaw, beams=360)
     assert limit(situation(x=4.0, body=body, scan=seen)).reason == Reason.NONE
 
 

@@ -34,9 +34,10 @@ BREADTH_M = 0.05
 RADIUS_M = CONFIG.footprint_radius_m
 
 
-def scan(x_m, y_m, taken_s=100.0):
+def scan(x_m, y_m, taken_s=100.0, step_rad=0.01):
     """Return a scan with one beam, which sees a point (x, y) from the base."""
-    return Scan(np.asarray([np.hypot(x_m, y_m)]), float(np.arctan2(y_m, x_m)), 0.1, 20.0, taken_s)
+    return Scan(np.asarray([np.hypot(x_m, y_m)]), float(np.arctan2(y_m, x_m)), step_rad, 20.0,
+                taken_s)
 
 
 def peer(x_m, y_m, speed_mps=0.0, yaw_rad=0.0, age_s=0.0):
@@ -105,6 +106,9 @@ ROWS = {
                         lambda v: {'scan': scan(v, 0.0)}),
     'something at the side of the way': (Reason.SCAN, False, RADIUS_M + BREADTH_M, -1,
                                          lambda v: {'scan': scan(1.0, v)}),
+    'something at the side, by a coarse lidar': (
+        Reason.SCAN, False, RADIUS_M + 2.0 * 0.8 * 0.1, -1,
+        lambda v: {'scan': scan(0.8, v, step_rad=0.1)}),
     'neighbour ahead': (Reason.PEER, False, STOP_M + 2.0 * RADIUS_M + CONFIG.peer_margin_m, -1,
                         lambda v: {'peers': (peer(v, 0.0),)}),
     'neighbour at the side of the way': (Reason.PEER, False, 2.0 * RADIUS_M + BREADTH_M, -1,

@@ -144,6 +144,15 @@ def test_the_corridor_is_as_wide_as_the_polygon():
     assert _limit(-1.0, 0.0, point=0.8 + 0.42j)[0].stopped
 
 
+def test_a_return_beside_the_path_slows_a_forklift_if_the_next_beam_is_far_from_it():
+    def speed_with(beams):
+        ranges = np.full(beams, inf)
+        ranges[0] = abs(point := 2.2 + 0.49j)
+        scan = Scan(ranges, phase(point), 2.0 * pi / beams, 8.0, 0.0)
+        return _limit(-1.0, 0.0, scan=scan, wanted=Motion(1.5, 0.0))[0].speed_limit_mps
+    assert 0.5 < speed_with(48) < speed_with(720) == 1.5
+
+
 def _scan(lost=slice(0), value=np.nan, view=None):
     """Return a scan of empty space, one beam a degree from the back."""
     ranges = np.full(360, inf)
