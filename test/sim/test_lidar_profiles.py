@@ -14,6 +14,7 @@ from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.sites import lidar_faults
 from robot_swarm_orch.sim.sites.combinations import features_of, generate_combination
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.types import Pose
@@ -215,6 +216,14 @@ def test_a_mistake_in_lidar_faults_is_explained(text, message):
 def test_a_run_that_fails_on_an_empty_floor_says_what_the_lidar_needs():
     result = prepare('lds01', site={**AISLE, 'racks': []}, duration_s=5).finish()
     assert 'the site needs `racks`' in result.summary()
+
+
+@pytest.mark.parametrize('racks, is_enough', [([(-2, 0), (2, 0), (0, 2), (0, -2)], True),
+                                              ([(2, -1), (2, 0), (2, 1), (3, 2)], False)])
+def test_a_lidar_is_drawn_only_where_it_has_echoes_whichever_way_it_faces(racks, is_enough):
+    ranges_m = lidar_faults._ranges_m(0.8 * np.array(racks))[None]
+    assert lidar_faults._has_enough_echoes(PROFILES['lds02'], ranges_m)
+    assert lidar_faults._has_enough_echoes(PROFILES['urg04'], ranges_m) == is_enough
 
 
 def test_a_tilted_cloud_shows_the_floor_where_its_mount_says():

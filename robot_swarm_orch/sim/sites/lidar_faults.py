@@ -4,16 +4,16 @@
 
 from itertools import product
 from random import Random
-from typing import List, Sequence, Tuple
+from typing import Sequence, Tuple
 
 import numpy as np
-from robot_swarm_orch.sim.hardware.lidar_profiles import DEPTH_CAMERAS, PROFILES
+from robot_swarm_orch.sim.hardware.lidar_profiles import DEPTH_CAMERAS, LidarProfile, PROFILES
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.documents import Document
-from scipy.spatial import cKDTree
 
 _RACK_M, _HALF_M = 1.0, 0.4  # spacing and half width
-_RACKS_SEEN = 4
+_BEARINGS_RAD = np.radians(np.arange(0.0, 360.0, 5.0))
+_SPARE_ECHOES = 0.03  # share of the beams, for dropouts and for the way between the spots
 _CLOUD_SHARE = 0.125  # of the robots have a 3D lidar, which costs much CPU time
 _CAMERA_SHARE = 0.04  # have a depth camera too
 _CLEAR_M = 2.0  # from the center of a rack to the nearest lane, along x or y
@@ -22,9 +22,11 @@ _CLEAR_M = 2.0  # from the center of a rack to the nearest lane, along x or y
 def with_lidars(scenario: Document, robots: Sequence[str]) -> Document:
     """Return a scenario in which some robots have lidars that see all around, and fail once."""
     rng = Random(f'lidars {scenario["seed"]}')
-    racks, farthest_m = _racks([scenario['site'], *(
+    centers, spots = _racks([scenario['site'], *(
         event['change_site'] for event in scenario['events'] if 'change_site' in event)])
-    suitable = [name for name, one in PROFILES.items() if one.range_m[1] >= farthest_m]
+    racks = np.hstack((centers - _HALF_M, centers + _HALF_M)).round(2).tolist()
+    ranges_m = np.array([_ranges_m(centers - spot) for spot in spots])
+    suitable = [name for name, one in PROFILES.items() if _has_enough_echoes(one, ranges_m)]
     events = [{**event, 'change_site': {**event['change_site'], 'racks': racks}}
               if 'change_site' in event else event for event in scenario['events']]
     fleet, site = dict(scenario['robots']), load_site(scenario['site'])
@@ -59,12 +61,8 @@ def with_lidar_profiles(scenario: Document, robots: Sequence[str]) -> Document:
     return {**scenario, 'site': equipped['site'], 'robots': equipped['robots']}
 
 
-def _racks(versions: Sequence[Document]) -> Tuple[List[List[float]], float]:
-    """
-    Return racks along the lanes and zones, and the range that reaches a few from everywhere.
-
-    A lidar with almost no echo counts as covered.
-    """
+def _racks(versions: Sequence[Document]) -> Tuple[np.ndarray, np.ndarray]:
+    """Return the centers of racks along the lanes and zones, and spots where robots can be."""
     shapes = []
     for version in versions:
         site = load_site(version)
@@ -77,6 +75,20 @@ def _racks(versions: Sequence[Document]) -> Tuple[List[List[float]], float]:
         for first, last in zip(low.min(axis=0), high.max(axis=0))))))
     away_m = np.maximum(low - centers[:, None], centers[:, None] - high).max(axis=2).min(axis=1)
     centers = centers[(away_m - _CLEAR_M + 1e-6) // _RACK_M == 0]
-    racks = np.hstack((centers - _HALF_M, centers + _HALF_M))
-    ranges_m, _ = cKDTree(centers).query(np.vstack([*shapes, 0.5 * (low + high)]), _RACKS_SEEN)
-    return racks.round(2).tolist(), float(ranges_m.max()) - _HALF_M
+    return centers, np.unique(np.vstack([*shapes, 0.5 * (low + high)]), axis=0)
+
+
+def _ranges_m(centers: np.ndarray) -> np.ndarray:
+    """Return how far the nearest rack is at each bearing, inf where there is none."""
+    along = (centers[:, 0] + 1j * centers[:, 1])[:, None] * np.exp(-1j * _BEARINGS_RAD)
+    half_widths_m = _HALF_M * (np.abs(np.cos(_BEARINGS_RAD)) + np.abs(np.sin(_BEARINGS_RAD)))
+    is_hit = (along.real > 0.0) & (np.abs(along.imag) <= half_widths_m)
+    return np.asarray(np.where(is_hit, along.real - _HALF_M, np.inf).min(axis=0))
+
+
+def _has_enough_echoes(profile: LidarProfile, ranges_m: np.ndarray) -> bool:
+    """Return whether a lidar counts as uncovered at every spot, whichever way it faces."""
+    has_echo = ranges_m <= profile.range_m[1]
+    in_view = round(len(_BEARINGS_RAD) * profile.view_deg / 360.0)
+    shares = np.mean([np.roll(has_echo, turn, axis=1) for turn in range(in_view)], axis=0)
+    return bool(shares.min() >= 1.0 - profile.model.no_echo_max + _SPARE_ECHOES)
