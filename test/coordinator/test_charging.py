@@ -183,6 +183,20 @@ def test_a_very_low_robot_passes_a_limited_area_before_a_fuller_one_sets_out(bat
     assert set(plan.to_charge) == sent and plan.busy == {'r0', 'r1'}
 
 
+@pytest.mark.parametrize('at, battery, takes_over', [
+    ('c', 0.09, True), ('c', 0.11, False), ('e', 0.09, False)])
+def test_an_emptier_and_nearer_robot_takes_the_charger_that_another_is_sent_to(
+        at, battery, takes_over):
+    site = load_site({
+        'name': 'corridor', 'edges': list(map(list, 'ac cb cd be ef fg ga'.split())),
+        'nodes': {'a': [0, 0], 'b': [3, 3], 'c': [3, 0], 'd': [6, 0],
+                  'e': [3, 6], 'f': [0, 6], 'g': [0, 3]},
+        'places': {'charger': ['charger', 'd']}})
+    plan = planned(site, [0.1, battery], [site.node_named('a'), site.node_named(at)],
+                   parking=[('r0', 'charger')], robot=RobotConfig(battery_drive_h=0.05))
+    assert plan.leaving == ({'r0': 'r1'} if takes_over else {})
+
+
 @pytest.mark.parametrize('area, warns', [('e', True), ('d', False)])
 def test_the_map_check_points_out_a_charger_in_a_limited_area(area, warns):
     assert any('narrow admits only 1 robot and has 1 charger (such as near)' in hint

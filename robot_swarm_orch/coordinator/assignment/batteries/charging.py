@@ -350,10 +350,18 @@ class _Round:
             least = self._view.battery(robot) + queue.lead(robot)
             charger = forecast.best(robot, [charger for charger, holder in others.items()
                                             if self._view.battery(holder) >= min(least, 0.9)
-                                            and not self._is_about_to_leave(holder)])
+                                            and not self._is_about_to_leave(holder)
+                                            or self._is_ahead_of(holder, robot, charger)])
         if charger:
             self._vacate(charger, others[charger], robot)
         return bool(charger)
+
+    def _is_ahead_of(self, holder: str, robot: str, charger: str) -> bool:
+        """Return whether a robot is emptier than the one that is sent to a charger, and nearer."""
+        view, goal = self._view, self._forecast.node_at[charger]
+        start = view.node(holder)
+        return (start not in (goal, -1) and view.battery(robot) < view.battery(holder)
+                and view.way_s(robot, view.node(robot), goal) < view.way_s(holder, start, goal))
 
     def _yields_return(self, holder: str, robot: str, is_endangered: bool) -> bool:
         """Return whether a robot that has made way leaves its charger to a much emptier one."""
