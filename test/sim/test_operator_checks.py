@@ -110,6 +110,16 @@ def test_a_load_put_on_by_hand_is_dropped_once():
     assert 'never picked' in judge.violations[0]
 
 
+def test_a_robot_can_get_another_load_by_hand_while_its_first_one_is_rescued():
+    checker = TransportChecker({})
+    for step in (('loaded', 'a', 'a'), ('unloaded', 'a', 'a.r1', 'X'), ('pick', 'b', 'a.r2', 'X'),
+                 ('loaded', 'a', 'a'), ('drop', 'b', 'a.r2', 'Y'), ('drop', 'a', 'a.r3', 'Z')):
+        checker.feed(Happening(1.0, *step))
+    assert not checker.violations
+    checker.feed(Happening(2.0, 'drop', 'b', 'a.r2', 'Y'))
+    assert 'does not carry' in checker.violations[0]
+
+
 @pytest.mark.parametrize(('kinds', 'found'), [(('unloaded',), 1), (('unloaded', 'pick'), 0)])
 def test_a_drop_onto_a_load_that_a_person_put_there_is_found(kinds, found):
     judge = LoadJudge(('X',))

@@ -108,6 +108,14 @@ def test_a_forklift_that_robots_have_closed_in_between_racks_still_leaves():
     assert abs(goal.imag) > 3.0 and not zones.is_near(goal, 0.6)
 
 
+def test_a_person_with_robots_in_every_straight_way_out_walks_around_them():
+    centers = np.array([5.58 + 4.69j, 3.98 + 3.31j, 6.27 + 2.41j, 3.98 + 0j, 6.27 + 0j])
+    zones, plan = RobotZones(centers, np.zeros(5), np.full(5, 0.75)), FloorPlan(SITE, ())
+    assert not zones.exit_path(4.77 + 2.41j, 0.3, plan)
+    _, goal = zones.way_out(4.77 + 2.41j, 0.3, plan)
+    assert not zones.is_near(goal, 0.3)
+
+
 def test_a_person_within_a_turning_circle_walks_straight_out_and_not_along_the_body():
     zones = RobotZones(np.array([4 + 0j]), np.zeros(1), np.array([0.77]))
     assert not zones.allow_step(4 + 0.9j, 4.12 + 0.9j, 0.3)

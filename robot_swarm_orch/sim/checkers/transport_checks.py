@@ -5,7 +5,7 @@
 from dataclasses import dataclass, replace
 from itertools import count, takewhile
 import re
-from typing import Callable, Collection, Dict, Mapping, Optional, Set, Tuple
+from typing import Callable, Collection, Dict, List, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD
@@ -60,6 +60,7 @@ class TransportChecker(Checker):
         self.rescued: Set[str] = set()   # original orders for which a rescue has picked
         self._orders = orders
         self._transports: Dict[str, _Transport] = {}
+        self._by_hand: Dict[str, List[_Transport]] = {}  # the loads that people put on each robot
         self._aborted: Set[str] = set()     # cancelled or given up, so they need no rescue
         self._unassigned: Set[str] = set()  # accepted, and never given to a robot
         self._dependents: Set[str] = set()  # were waiting for an order when it was stranded
@@ -113,8 +114,9 @@ class TransportChecker(Checker):
     def feed(self, happening: Happening) -> Happening:
         """Check one `Happening`; return it with the name of its load in place of the order."""
         if happening.kind == 'loaded':  # it has no destination until an operator names one
-            self._transports[happening.order] = _Transport(
-                (Leg(OrderKind.MOVE),), robot=happening.robot)
+            self._by_hand.setdefault(happening.order, []).append(_Transport(
+                (Leg(OrderKind.MOVE),), robot=happening.robot))
+        self._choose_load(happening)
         transport = self._transport(happening.order)
         if transport is None:
             return happening
@@ -127,7 +129,15 @@ class TransportChecker(Checker):
 
     def send_to(self, robot: str, place: str) -> None:
         """Note the destination that an operator names for a load put on `robot` by hand."""
-        self._transports[robot].legs = (Leg(OrderKind.MOVE, drop=place),)
+        self._by_hand[robot][-1].legs = (Leg(OrderKind.MOVE, drop=place),)
+
+    def _choose_load(self, happening: Happening) -> None:
+        """Find which of the loads put on one robot is meant: their orders all bear its name."""
+        name = original_of(happening.order)
+        for load in self._by_hand.get(name, ()):
+            is_picked = happening.kind == 'pick' and load.place == happening.place
+            if load.robot == happening.robot or is_picked:
+                self._transports[name] = load
 
     def _pick(self, transport: _Transport, happening: Happening) -> None:
         leg, where = transport.leg, transport.robot or transport.place or transport.leg.pick

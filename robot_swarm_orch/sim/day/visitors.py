@@ -26,6 +26,7 @@ _RETRY_S = 1.0
 _NEAR_M = 3.0      # from a robot's body; beyond that, visitors may appear and disappear
 _CARRY_MPS = 1.2   # of a box that is taken away
 _OUTWARD_RAD = 0.4  # a step at a wider angle could meet a corner of the robot
+_TURNS_TRIED = 16   # by a visitor that has no straight way out
 # Straight paths from a point, by direction: 12 m long, with a sample every 0.25 m.
 _RAYS = np.outer(np.exp(2j * np.pi * np.arange(16) / 16), np.arange(0.25, 12.1, 0.25))
 
@@ -72,17 +73,35 @@ class RobotZones(NamedTuple):
 
         It is on free floor if possible. Otherwise it leads through a door that the map lacks.
         """
-        points = (start + _RAYS)[:, :, None]
-        away_m = np.abs(points - self.centers)
-        is_far = (away_m > self.radii_m + radius_m + _NEAR_M).all(axis=2)
-        is_barred = ((away_m < np.abs(start - self.centers))
-                     & self.touched_by(points, radius_m)).any(axis=2)
-        is_barred[:, 0] |= [self._passes_corner(start, start + ray[0], radius_m) for ray in _RAYS]
-        is_goal = is_far & ~np.logical_or.accumulate(is_barred, axis=1)
-        paths = sorted((ray[:goals.argmax() + 1, 0].tolist()
+        points = start + _RAYS
+        is_goal = self._reachable(start, radius_m) & (self._gaps_m(points) > radius_m + _NEAR_M)
+        paths = sorted((ray[:goals.argmax() + 1].tolist()
                         for ray, goals in zip(points, is_goal) if goals.any()), key=len)
         on_floor = (path for path in paths if plan.farthest(start, path[-1], radius_m) == path[-1])
         return next(on_floor, paths[0] if paths else [])
+
+    def way_out(self, start: complex, radius_m: float, plan: FloorPlan) -> List[complex]:
+        """Return the ends of one or two straight paths away from all robots, or none."""
+        if path := self.exit_path(start, radius_m, plan):
+            return path[-1:]
+        turns = (start + _RAYS)[:, 1::2][self._reachable(start, radius_m)[:, 1::2]]
+        for turn in turns[np.argsort(-self._gaps_m(turns))][:_TURNS_TRIED].tolist():
+            if path := self.exit_path(turn, radius_m, plan):
+                return [turn, path[-1]]
+        return []
+
+    def _gaps_m(self, points: np.ndarray) -> np.ndarray:
+        """Return how far each point is from the nearest robot's circle."""
+        return np.asarray((np.abs(points[..., None] - self.centers) - self.radii_m).min(
+            axis=-1, initial=inf))
+
+    def _reachable(self, start: complex, radius_m: float) -> np.ndarray:
+        """Return which samples of `_RAYS` somebody gets to without coming too near to a robot."""
+        points = (start + _RAYS)[:, :, None]
+        is_barred = ((np.abs(points - self.centers) < np.abs(start - self.centers))
+                     & self.touched_by(points, radius_m)).any(axis=2)
+        is_barred[:, 0] |= [self._passes_corner(start, start + ray[0], radius_m) for ray in _RAYS]
+        return np.asarray(~np.logical_or.accumulate(is_barred, axis=1))
 
 
 class Phase(Enum):
@@ -186,7 +205,7 @@ class Visitor:
         elif self.phase is Phase.LEAVING and is_blocked:
             self.phase, self._ahead = Phase.RETURNING, self._behind[::-1]
         elif zones.is_near(self.at, self.visit.radius_m):
-            self._ahead = zones.exit_path(self.at, self.visit.radius_m, plan)[-1:]
+            self._ahead = zones.way_out(self.at, self.visit.radius_m, plan)
             self.until_s = now_s if self._ahead else now_s + _RETRY_S
             if self.phase is Phase.LEAVING:
                 self.phase = Phase.RETURNING
