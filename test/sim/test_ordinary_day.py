@@ -116,6 +116,18 @@ def test_a_person_with_robots_in_every_straight_way_out_walks_around_them():
     assert not zones.is_near(goal, 0.3)
 
 
+def test_a_forklift_that_robots_stand_around_squeezes_between_two_of_them():
+    centers = 6 + 2.1 * np.exp(2j * np.pi * np.arange(4) / 4)
+    zones, plan = RobotZones(centers, np.zeros(4), np.full(4, 0.75)), FloorPlan(SITE, ())
+    forklift = Visitor(1, Visit(0.0, 'forklift', 0.6, 1.2, 60.0, (6 + 0j,), (6 + 0j,)))
+    forklift.phase = Phase.RETURNING
+    for step in range(100):
+        if 0.1 * step >= forklift.until_s:
+            forklift.step(0.1 * step, 0.1, zones, plan)
+        assert np.abs(centers - forklift.at).min() > 0.75 + 0.6
+    assert forklift.phase is Phase.GONE
+
+
 def test_a_person_within_a_turning_circle_walks_straight_out_and_not_along_the_body():
     zones = RobotZones(np.array([4 + 0j]), np.zeros(1), np.array([0.77]))
     assert not zones.allow_step(4 + 0.9j, 4.12 + 0.9j, 0.3)

@@ -20,6 +20,7 @@ from robot_swarm_orch.sim.day.visits import draw_round, ROUND_MINUTES, Visit
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 
 _MARGIN_M = 0.25   # that visitors keep from a robot's stopping distance
+_SQUEEZE_M = 0.1   # the margin of a visitor that has no other way out
 _PATIENCE_S = 2.0  # for a robot in the way, before a visitor turns back
 _ENTRY_S = 5.0     # for a free path, before a visitor takes only the end of it
 _RETRY_S = 1.0
@@ -42,11 +43,12 @@ class RobotZones(NamedTuple):
     stops: np.ndarray
     radii_m: np.ndarray
     to_body_m: Optional[Callable[[int, complex], float]] = None
+    margin_m: float = _MARGIN_M
 
     def touched_by(self, point: Union[complex, np.ndarray], radius_m: float) -> np.ndarray:
         """Return for each robot whether a circle is too near; round zones allow for bends."""
         return (np.abs(self.centers + 0.5 * self.stops - point)
-                < 0.5 * np.abs(self.stops) + self.radii_m + (radius_m + _MARGIN_M))
+                < 0.5 * np.abs(self.stops) + self.radii_m + (radius_m + self.margin_m))
 
     def allow_step(self, start: complex, end: complex, radius_m: float) -> bool:
         """Return whether a step stays out of all zones, or leads away from their robots' paths."""
@@ -125,7 +127,7 @@ class Visitor:
         self.phase, self.until_s = Phase.EXPECTED, visit.due_s
         self._ahead: List[complex] = []
         self._behind: List[complex] = []
-        self._blocked_s = 0.0
+        self._blocked_s, self._margin_m = 0.0, _MARGIN_M
         self._place(visit.arrival[0], 0.0)
 
     @property
@@ -135,6 +137,7 @@ class Visitor:
 
     def step(self, now_s: float, dt: float, zones: RobotZones, plan: FloorPlan) -> None:
         """Go on with the visit for `dt` seconds."""
+        zones = zones._replace(margin_m=self._margin_m)
         if self.phase is Phase.EXPECTED:
             self._enter(now_s, zones, plan)
         elif self.phase is Phase.STAYING:
@@ -206,11 +209,12 @@ class Visitor:
             self.phase, self._ahead = Phase.RETURNING, self._behind[::-1]
         elif zones.is_near(self.at, self.visit.radius_m):
             self._ahead = zones.way_out(self.at, self.visit.radius_m, plan)
-            self.until_s = now_s if self._ahead else now_s + _RETRY_S
+            if not self._ahead:
+                self.until_s, self._margin_m = now_s + _RETRY_S, _SQUEEZE_M
             if self.phase is Phase.LEAVING:
                 self.phase = Phase.RETURNING
         elif self.phase is Phase.RETREATING:
-            self.phase, self.until_s = Phase.EXPECTED, now_s + _RETRY_S
+            self.phase, self.until_s, self._margin_m = Phase.EXPECTED, now_s + _RETRY_S, _MARGIN_M
         else:
             self.phase, self.until_s = Phase.GONE, inf
 
