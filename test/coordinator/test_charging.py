@@ -134,6 +134,19 @@ def test_robots_keep_what_traffic_has_cost_on_the_way_to_a_charger():
     assert kept == pytest.approx([0.0, 0.1, 0.09], abs=0.005)
 
 
+def test_turns_at_a_charger_grow_with_the_time_that_robots_take_to_get_there():
+    site = hall()
+    view = View(site, [site.places[site.stations[0]].node], [0.2])
+    view.state.robots['r0'].parking = site.chargers[0]
+    forecast = Forecast(view)
+    forecast.update()
+    usual = forecast.useful_gain('r0')
+    view.put(0, site.places[site.chargers[0]].node, 0.2)
+    view.at(45.0)
+    forecast.update()
+    assert forecast.useful_gain('r0') == pytest.approx(2.0 * usual)
+
+
 def test_a_charger_that_is_kept_for_one_on_its_way_is_not_free():
     site = hall()
     away = [site.places[name].node for name in site.storage[:2]]

@@ -21,6 +21,8 @@ _CHARGE_SPEED = 4.0  # until it is measured, charging is assumed so much faster 
 _QUEUE_PERIOD_S = 1.0
 _AREAS_FRESH_S = 5.0  # for so long, a route to a charger is not searched again
 _FADING = 0.9        # share of the worst overrun that is still expected after one more trip
+_NEW_CHANGE = 0.5    # weight of the latest change of robots at a charger
+_CHANGE_MAX_S = 60.0
 _TRIAL = 0.05        # what a robot loses on a charger until it is known to have failed
 
 _DETOUR_SHARE = 0.33
@@ -47,6 +49,8 @@ class Forecast:
         self._clearing_s: Dict[str, float] = {}
         self._expected: Dict[str, float] = {}  # robot -> its charge on arrival at its charger
         self._overrun, self._is_dense = 0.0, view.is_dense
+        self._sent_s: Dict[str, float] = {}    # robot -> when it was sent to its charger
+        self._change_s = SWAP_S                # how long chargers have lately waited for a robot
 
     def update(self) -> None:
         """Begin a decision, and estimate the queue at the chargers."""
@@ -57,6 +61,7 @@ class Forecast:
                    and self.view.battery(name) < self._config.charge_below]
             self._queue_s = sum(map(self.turn_s, low)) / len(self.in_service())
             self._learn_overrun()
+            self._learn_change()
 
     def _learn_overrun(self) -> None:
         """
@@ -74,6 +79,15 @@ class Forecast:
             elif name in self._expected:
                 self._overrun *= _FADING
         self._expected = expected
+
+    def _learn_change(self) -> None:
+        """Note how long the robots that have just reached a charger took to get there."""
+        now_s = self.view.now_s
+        for name, sent_s in self._sent_s.items():
+            if name not in self._expected and self.view.node(name) in self.charger_at:
+                self._change_s += _NEW_CHANGE * (min(now_s - sent_s, _CHANGE_MAX_S)
+                                                 - self._change_s)
+        self._sent_s = {name: self._sent_s.get(name, now_s) for name in self._expected}
 
     # One robot
 
@@ -265,7 +279,7 @@ class Forecast:
 
     def useful_gain(self, robot: str) -> float:
         """Return the gain of a turn that is as long as the change of robots before it."""
-        return SWAP_S * self.charge_rate(robot)
+        return max(SWAP_S, self._change_s) * self.charge_rate(robot)
 
     def turn_s(self, robot: str) -> float:
         """Return how long a robot occupies a charger until it has enough [s]."""
