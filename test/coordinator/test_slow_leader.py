@@ -14,6 +14,7 @@ from robot_swarm_orch.coordinator.assignment.decision_time import DecisionTime
 from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
 from robot_swarm_orch.coordinator.assignment.order_queue import OrderQueue
+from robot_swarm_orch.coordinator.assignment.plan.planner import Planner
 from robot_swarm_orch.coordinator.replica import Lifeline
 from robot_swarm_orch.coordinator.replication.keep_alive import step_limit_s
 from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
@@ -251,6 +252,23 @@ def test_a_slow_decision_leaves_orders_to_the_next_so_that_leases_go_on(monkeypa
     state = group.replicas[group.leader].state
     group.run(until=lambda: all(getattr(state.order(name), 'robot', '') for name in names))
     assert 0.0 < max(decisions_s) < 0.35
+
+
+def test_a_decision_that_was_slow_to_match_orders_still_begins_them_all(monkeypatch):
+    group, match, spent_s, begun = SlowGroup(robots=6), Planner.match, [0.0], []
+    replica = group.replicas[group.leader]
+    replica._parts.clock = lambda: spent_s[0]
+
+    def slowly(*given):
+        matches = match(*given)
+        spent_s[0] += 0.2
+        begun.append(len(matches.starts))
+        return matches
+    monkeypatch.setattr(Planner, 'match', slowly)
+    for number in range(6):
+        group.submit(move(f'o{number}'))
+    group.run(until=lambda: replica.state.engaged)
+    assert len(replica.state.engaged) == max(begun) > 1
 
 
 def test_slow_decisions_come_to_each_held_order_in_turn():

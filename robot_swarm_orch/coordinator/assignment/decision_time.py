@@ -17,6 +17,9 @@ _T = TypeVar('_T')
 _LEASE_SHARE = 0.1
 """A decision is overdue after this share of a lease."""
 
+_GRACE_SHARE = 0.02
+"""So much more of a lease may go to starting the orders that the decision has matched."""
+
 
 class DecisionTime:
     """The time that is left to the present decision."""
@@ -47,6 +50,16 @@ class DecisionTime:
         for count, item in enumerate(self.within(items[first:] + items[:first]), 1):
             yield item
         self._rotation = first + count if count < len(items) else 0
+
+    def grace(self) -> Callable[[], bool]:
+        """
+        Return what says whether the last step of a decision, which begins now, may go on.
+
+        It gets some time of its own. Otherwise a slow decision would have next to no result, and
+        the next one would find the same work.
+        """
+        end_s = self._parts.clock() + _GRACE_SHARE * self._parts.config.lease_s
+        return lambda: self._parts.clock() <= max(end_s, self._due_s)
 
     def allocation_box(self) -> Callable[[], bool]:
         """Return what says whether there is time left to improve an allocation that begins now."""

@@ -6,7 +6,7 @@ Has one robot charge beyond the usual level for an urgent order that no idle rob
 Without that, robots would leave their chargers at `charge_enough` and the order would never start.
 """
 
-from typing import Dict, Sequence
+from typing import Dict, Iterator, Sequence
 
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
@@ -26,10 +26,10 @@ def charge_targets(forecast: Forecast, lanes: Sequence[Lane],
     view, travel = forecast.view, forecast.view.parts.travel
     targets: Dict[str, float] = {}
     for lane in lanes:
-        able = [robot for robot in robots if robot.may(lane)
-                and view.lanes(robot.name).usable_from(robot.node)[lane.goal]]
-        if not able or lane.goal < 0 or any(
-                robot.lasts(travel.routes.longest_s, lane) for robot in able):
+        if lane.goal < 0 or any(robot.lasts(travel.routes.longest_s, lane)
+                                for robot in _able(forecast, lane, robots)):
+            continue
+        if not (able := list(_able(forecast, lane, robots))):
             continue
         to_goal_s = travel.routes.within_budget(lane.goal)
         if to_goal_s is None:
@@ -49,3 +49,9 @@ def charge_targets(forecast: Forecast, lanes: Sequence[Lane],
                                    + missing_s * view.consumption(robot.name).route)
                 break
     return targets
+
+
+def _able(forecast: Forecast, lane: Lane, robots: Sequence[Candidate]) -> Iterator[Candidate]:
+    """Yield the robots that may do an order and can get to it."""
+    return (robot for robot in robots if robot.may(lane)
+            and forecast.view.lanes(robot.name).usable_from(robot.node)[lane.goal])

@@ -103,8 +103,9 @@ class _Offers:
         self.asked.update(pairs)
         held_back: Set[str] = set()
         orders, time = self._cheapest_first(pairs), self._fleet.time
+        has_time = time.grace()
         for index, order in enumerate(orders):
-            if self.given and time.is_overdue:
+            if self.given and not has_time():
                 return False
             robot, why = pairs[order.order_id]
             if not is_last and (rival := self._held_back_rival(why, held_back)):
