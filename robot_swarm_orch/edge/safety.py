@@ -211,7 +211,7 @@ def limit_yaw(wanted: Motion, max_radps: float) -> Motion:
 
 def hidden_edge_m(ahead_m: np.ndarray, left_m: np.ndarray, step_rad: float) -> np.ndarray:
     """
-    Return how much nearer to the path to take the returns of a coarse lidar.
+    Return how much wider the corridor is for some returns of a coarse lidar.
 
     An object that faces the robot may end anywhere before the next beam, and the corridor allows
     for only a hand's breadth. The result fades towards the robot's side, so it never stops it.
@@ -382,8 +382,8 @@ class Limiter:
         the beams that found the points.
         """
         along, left = x * cos(turn) - y * sin(turn), x * sin(turn) + y * cos(turn)
-        left = np.maximum(np.abs(left) - hidden_edge_m(along, left, step_rad), 0.0)
-        hit = (left < radius + _BREADTH_M) & (along > 0.0)
+        half_widths = radius + _BREADTH_M + hidden_edge_m(along, left, step_rad)
+        hit = (np.abs(left) < half_widths) & (along > 0.0)
         left = left[hit]
         if not left.size:
             return _BEYOND_ANY_SCAN_M
