@@ -24,6 +24,14 @@ def findings(seconds, orders=lambda t: {'o1': OrderState.ASSIGNED}, x_m=lambda t
     return checker.violations
 
 
+def test_a_standstill_counts_from_the_end_of_a_fault_that_came_late():
+    checker = LivenessChecker(['r1'], LIMITS, 0.0)
+    checker.note_fault(5.0)
+    for time_s in range(30):
+        checker.feed(float(time_s), {'o1': OrderState.ASSIGNED}, [(0.0, 0.0)], [0.5])
+    assert 'no robot has moved since 5.0 s' in checker.violations[0]
+
+
 def test_a_deadlock_is_found_even_if_a_robot_trembles():
     assert findings(10, x_m=lambda t: 0.01 * (t % 2)) == []
     assert findings(20, x_m=lambda t: 0.01 * (t % 2)) == [

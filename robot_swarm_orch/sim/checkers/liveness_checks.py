@@ -109,6 +109,12 @@ class LivenessChecker(Checker):
         self.longest_share = 0.0
         self.has_advanced = False
 
+    def note_fault(self, end_s: float) -> None:
+        """Count from the end of a fault whose time was not known at the start."""
+        self._calm_s = max(self._calm_s, end_s)
+        self._advanced_s = max(self._advanced_s, self._calm_s)
+        self._moved_s = max(self._moved_s, self._calm_s)
+
     def feed(self, time_s: float, orders: Mapping[str, OrderState],
              positions: Sequence[Tuple[float, float]], batteries: Sequence[float]) -> None:
         """Check the states of all submitted orders, and true positions [m] and charges."""

@@ -54,6 +54,7 @@ class FleetBase:
         self.rng = Random(seed)
 
         self.now_s = 0.0
+        self.interrupted_s = 0.0  # when a fault that had waited for its moment last held
         self.steps, self.stride = 0, round(options.step_s / STEP_S)  # both count fine steps
         self.is_lockstep = options.step_s == COARSEST_STEP_S
 

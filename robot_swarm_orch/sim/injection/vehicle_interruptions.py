@@ -80,6 +80,8 @@ class _Interruptions:
                 self._injector.record(due.fault.kind, f'{what} at the point {due.point}, for '
                                                       f'{due.fault.lasts_s:.2f} s')
         self._sent.clear()
+        if self._interrupted:
+            self._injector.fleet.interrupted_s = self._injector.fleet.now_s
         if self.attended:
             self._settle()
 
@@ -116,10 +118,10 @@ def interrupt_adapter(injector: Injector, fault: Fault, rng: Random) -> None:
 
 
 def _lose_pending_report(injector: Injector, name: str) -> None:
-    """Tell the checker if a transfer has just failed, and the vehicle has not noticed yet."""
+    """Tell the checker if a transfer has just failed, so that its report may never arrive."""
     world, vehicle = injector.fleet.world, injector.fleet.bought[name].robot
     if (world.pallets is not None and isinstance(vehicle, StrictVehicle)
-            and (is_at('picking', vehicle) or is_at('dropping', vehicle))
+            and any(is_at(point, vehicle) for point in ('picking', 'dropping', 'failed'))
             and world.load(world.index_of[name]).status == LoadStatus.FAILED):
         world.pallets.on_lost_report()
 

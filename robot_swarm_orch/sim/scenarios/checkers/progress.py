@@ -58,6 +58,7 @@ class Progress(FleetChecker):
         states = {name: changes[-1][1] if changes else OrderState.UNKNOWN
                   for name, changes in fleet.history.items()}
         positions, charges = list(zip(world.x.tolist(), world.y.tolist())), world.battery.tolist()
+        self._liveness.note_fault(fleet.interrupted_s)
         self._liveness.feed(fleet.now_s, states, positions, charges)
         if (leader := fleet.leading_replica()) is not None:
             self._alerts.feed(fleet.now_s, leader.stalls())
