@@ -37,7 +37,8 @@ counts as touched.
 
 The corridor lies along the way that is driven, round corners too, not along the heading, and is as
 wide as the footprint plus a hand's breadth: robots on neighbouring nodes or lanes stay outside of
-it. The margins are chosen so that a robot which follows another at full speed under movement
+it. For a coarse lidar it is wider on straight paths (`hidden_edge_m`), and may then include them.
+The margins are chosen so that a robot which follows another at full speed under movement
 authority reaches the end of its base first, and never meets these two rules.
 """
 

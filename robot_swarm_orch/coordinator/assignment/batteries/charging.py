@@ -348,13 +348,17 @@ class _Round:
         if not charger and is_endangered and (others or self._charging_by_order):
             others.update(self._charging_by_order)
             least = self._view.battery(robot) + queue.lead(robot)
-            charger = forecast.best(robot, [charger for charger, holder in others.items()
-                                            if self._view.battery(holder) >= min(least, 0.9)
-                                            and not self._is_about_to_leave(holder)
-                                            or self._is_ahead_of(holder, robot, charger)])
+            charger = forecast.best(robot, [
+                charger for charger, holder in others.items()
+                if self._has_had_turn(holder, least) or self._is_ahead_of(holder, robot, charger)])
         if charger:
             self._vacate(charger, others[charger], robot)
         return bool(charger)
+
+    def _has_had_turn(self, holder: str, least: float) -> bool:
+        """Return whether a robot has gained enough to end its turn early, and that saves time."""
+        has_gained = self._view.battery(holder) >= min(least, 0.9)
+        return has_gained and not self._is_about_to_leave(holder)
 
     def _is_ahead_of(self, holder: str, robot: str, charger: str) -> bool:
         """Return whether a robot is emptier than the one that is sent to a charger, and nearer."""
