@@ -30,3 +30,4 @@ uint8[] signature                   # signature over the canonical encoding; emp
 
 # Appended last, for compatibility with older releases.
 Vow[] vows                          # clearance guarantees: how far it has left the nodes that have a next holder
+float32 standstill                  # [s] in a free zone: it guarantees to stand still this long after the stamp; 0: no guarantee

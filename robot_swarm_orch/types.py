@@ -259,7 +259,8 @@ class Peer:
     The state that a robot publishes to its neighbors, and the time it was received [s].
 
     sent_s: send time on the sender's clock [s]. roster: in a free zone, the commit index of the
-    latest FleetView that the robot takes into account; 0 elsewhere.
+    latest FleetView that the robot takes into account; 0 elsewhere. standstill_s: the robot
+    guarantees to stand still for this long after `sent_s` [s].
     """
 
     robot: str
@@ -276,6 +277,7 @@ class Peer:
     sent_s: float = 0.0
     roster: int = 0
     vows: Tuple[Vow, ...] = ()
+    standstill_s: float = 0.0
 
 
 @quick

@@ -100,6 +100,8 @@ class RobotAgent(AgentState):
             inform_plugin(self, tick, self.guide)
         yield None
         self.motion = self.body.limit_turn(mode.drive(self, tick))
+        if self.floor is not None:
+            self.motion = self.floor.guarantee.limit(inputs.now_s, self.motion)
         self.reckoner.sent(inputs.control_s, self.motion)
         yield None
         outputs = self._publisher.outputs(self, tick, acks, self._stopping_room(tick))

@@ -2025,6 +2025,7 @@ types:
   - string key_id
   - uint8[] signature
   - Vow[] vows
+  - float32 standstill
   robot_swarm_orch/msg/SafetyState:
   - std_msgs/Header header
   - string robot_id

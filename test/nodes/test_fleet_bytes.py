@@ -29,7 +29,8 @@ pytestmark = pytest.mark.tier('commit')
 SEEDED = settings(max_examples=200, deadline=None, derandomize=True)
 VOWS = st.lists(st.builds(Vow, v.node, v.numbers, v.node, st.one_of(st.just(inf), v.small)),
                 max_size=3).map(tuple)
-STATES = st.builds(replace, v.VALUES['state'], roster=st.one_of(st.just(0), v.numbers), vows=VOWS)
+STATES = st.builds(replace, v.VALUES['state'], roster=st.one_of(st.just(0), v.numbers), vows=VOWS,
+                   standstill_s=st.sampled_from((0.0, 0.5, 1.0)))
 REPORTS = st.builds(replace, v.VALUES['report'], follows=st.booleans(), heir_of=v.nodes,
                     followed=v.nodes, passing=st.sampled_from(Passing), passing_ahead=v.node,
                     passing_nodes=v.nodes)

@@ -32,7 +32,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stoppable_speed_mps
 from robot_swarm_orch.edge.free_zones.free_gate import Gate, may_be
 from robot_swarm_orch.edge.free_zones.neighbours import (
-    AvoidanceConfig, COS, Neighbours, RADIUS, REST, SIN, X, Y)
+    AvoidanceConfig, BORN, COS, Neighbours, RADIUS, REST, SIN, X, Y)
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
 # Progress is judged over about this long [s]; less than this share of what was wanted is stuck.
@@ -96,7 +96,8 @@ class Avoider:
         """Return the neighbors as discs round where the gate expects that they may get to."""
         robot = self.robot_config
         ahead_s = self.config.delay_s + robot.react_s + 0.5 * robot.speed_mps / robot.brake_mps2
-        (forward_m,), (lateral_m,) = may_be(table, [ahead_s * (table[REST] == inf)], robot)
+        may_start = (table[REST] == inf) & (table[BORN] <= self._decided_s)
+        (forward_m,), (lateral_m,) = may_be(table, [ahead_s * may_start], robot)
         grown = table.copy()
         grown[[X, Y]] += 0.5 * forward_m * table[[COS, SIN]]
         grown[RADIUS] += 0.5 * forward_m + lateral_m

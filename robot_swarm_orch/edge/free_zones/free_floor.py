@@ -27,6 +27,7 @@ from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
 from robot_swarm_orch.edge.free_zones.free_base import FreeBase
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, RADIUS, SPEED, X, Y
+from robot_swarm_orch.edge.free_zones.standstill_guarantee import GivingWay, StandstillGuarantee
 from robot_swarm_orch.types import Motion, Odometry, Reason, Safety, STANDSTILL
 
 # This part of the error bound counts as arrived.
@@ -43,6 +44,9 @@ _LEFT_M = 0.05
 _STANDS_MPS, _PASS_M = 0.03, 0.3
 # Below this speed limit a robot only turns [m/s].
 _CREEP_MPS = 0.02
+# A standing robot can hinder a neighbor whose body is within this distance of its own [m].
+_HINDERS_M = 1.0
+_NO_DOORS = np.empty((9, 0))
 
 
 class _Around:
@@ -74,6 +78,7 @@ class FreeFloor:
         self._had_lease = False
         self._at_home = False
         self._stuck_for = None  # the target on the way to which it got stuck
+        self.guarantee, self._giving_way = StandstillGuarantee(config), GivingWay(robot)
         self.adopt(site, config)
 
     def adopt(self, site, config: RobotConfig) -> None:
@@ -253,9 +258,14 @@ class FreeFloor:
 
         sent: the command that acts until this one does.
         """
-        if safety.stopped:
-            return STANDSTILL
         zone = self.zone_of(track)
+        gives_way = (base.is_lane and self._hinders(zone, body)
+                     and self._giving_way.is_due(now_s, body.pose))
+        rests = safety.stopped or base.target is None or gives_way
+        if rests and self._hinders(zone, body):
+            self.guarantee.renew(now_s, body)
+        if safety.stopped or gives_way or self.guarantee.left_s(now_s):
+            return STANDSTILL
         avoider, limit_mps = self._avoiders[zone.name], safety.speed_limit_mps
         fence = avoider.gate
         fence.held = held
@@ -274,6 +284,12 @@ class FreeFloor:
             if point != base.target:
                 wish = toward(body.pose, *point, avoider.robot_config)
         return avoider.velocity(body, wish, around, now_s)
+
+    def _hinders(self, zone, body: Odometry) -> bool:
+        """Return whether a neighbor is so near that this robot could hold it up."""
+        table = _Around(self._robot, self.company.neighbours(zone), _NO_DOORS).table
+        apart_m = np.hypot(table[X] - body.pose.x_m, table[Y] - body.pose.y_m) - table[RADIUS]
+        return bool((apart_m < self._gap_m + body.pose_error_m + _HINDERS_M).any())
 
     def _waypoint(self, zone, pose, target, table, gap_m):
         """

@@ -15,13 +15,14 @@ seconds after a word that said pose p, heading u, speed v, yaw rate w, its centr
 bounds the integral of speed times the angle turned by then. The set includes that it stopped at
 once, and only grows with h, which is the age of the word (`neighbours.py`) plus the time until I
 stand. So loss and delay make a robot slower, and a neighbour that fell silent is kept clear of
-ever more widely, until all stand: what is not known fails towards standstill.
+ever more widely, until all stand: what is not known fails towards standstill. For a neighbour
+that guarantees to stand (`standstill_guarantee.py`), h counts from the end of its guarantee.
 
 **Why two robots that obey cannot touch.** Suppose A and B touch for the first time at t. Just
 before, their distance shrank, so one of them, say A, moved towards the place where B was. A moved
 at t on a way that its gate checked at its last passing tick. B's true place at t was among those
 that the check took for possible. So at t A was clear of it, moved away from it, or stood: none of
-which is so. Nothing is assumed of B but what it is capable of; each answers for its own motion
+which is so. Nothing is assumed of B but its limits and guarantees; each answers for its own motion
 alone. B may therefore brake, die, stand for ever, or push on blindly up to the fleet's limits, and
 still A is not who moves into it; a contact takes one who breaks the rule. Standing is always
 allowed, and so is braking: whatever newer words say, the true place of B is among those that the
@@ -33,10 +34,10 @@ added, since robots that are close would else never get free.
 
 **Assumed**: no robot accelerates, turns or drives faster than `RobotConfig` says, nor backwards,
 and each brakes at `brake_mps2` at least; poses are within the stated errors; the promptest words
-take at most `delay_s`; what the gate permits is commanded as it is, or standstill; a robot that is
-near is expected (`Neighbours.expect`: then all stand until it is heard) or was heard once (robots
-listen before they move, and words carry further than any stop). People and things are the
-scanner's business.
+take at most `delay_s`; what the gate permits is commanded as it is, or standstill; a guarantee to
+stand is kept, and a restart takes longer than one lasts; a robot that is near is expected
+(`Neighbours.expect`: then all stand until it is heard) or was heard once (robots listen before
+they move, and words carry further than any stop). People and things are the scanner's business.
 """
 
 from math import isfinite

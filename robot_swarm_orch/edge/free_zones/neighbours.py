@@ -132,7 +132,8 @@ class Neighbours:
             return False
         known.seq = seq
         prompt_s = known.least_s if known.least_s < known.before_s else known.before_s
-        born_s = sent_s + prompt_s - self._delay_s
+        # The word of a robot that guarantees to stand does not age until the guarantee ends.
+        born_s = sent_s + prompt_s - self._delay_s + peer.standstill_s
         if known.count < _ENOUGH_WORDS:
             known.count += 1
             if known.count < _ENOUGH_WORDS:

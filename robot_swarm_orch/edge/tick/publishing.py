@@ -43,7 +43,8 @@ class Publisher:
             report = _next_report(agent, inputs, estimate)
             state = Peer(agent.robot, report.boot_id, report.seq, report.mode, estimate.pose,
                          estimate.motion, agent.config.footprint_radius_m, report.held, now_s,
-                         report.carrying, estimate.pose_error_m, now_s, agent.zone_roster(), vows)
+                         report.carrying, estimate.pose_error_m, now_s, agent.zone_roster(), vows,
+                         agent.standstill_s(now_s))
             if not self._reports.is_for_leader(now_s, agent.clock):
                 report = None
         return Outputs(agent.motion, report, state, acks, _load_request(agent, now_s), safety,

@@ -167,6 +167,11 @@ class AgentState:
         floor = self.where.floor
         return 0 if floor is None else floor.roster(self.where.track, self.book.held)
 
+    def standstill_s(self, now_s: float) -> float:
+        """Return for how long the robot has guaranteed its neighbors to stand still [s]."""
+        floor = self.where.floor
+        return 0.0 if floor is None else floor.guarantee.left_s(now_s)
+
     def stand(self) -> None:
         """Tell a motion plugin to stop, for example before the last tick."""
         if self.guide is not None:

@@ -15,7 +15,7 @@ from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.network.security.message_authentication import without_seal
 
 GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 48, 'TaskCommand': 32,
-         'FleetStatus': 120, 'LoadCommand': 16, 'RobotReport': 32, 'RobotState': 8,
+         'FleetStatus': 120, 'LoadCommand': 16, 'RobotReport': 32, 'RobotState': 16,
          'EmergencyStop': 8, 'SafetyState': 8, 'OrderNews': 8, 'FloorNews': 24}
 """Messages with fields that an earlier release lacks, and how many bytes may be missing."""
 

@@ -129,6 +129,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
     # `heard_s`, the second argument of the readers, is on the own steady clock.
     write_state, read_state, state_to_send, read_state_bytes = packed_layout(
         Peer, RobotState, **_FOOTPRINT, heard_s=GIVEN, vows=each(_VOW, NODES_MAX // 2, 'vows'),
+        standstill_s=_DURATION,
         motion=Part(Motion, {'speed_mps': _SPEED,
                              'yaw_rate_radps': between(-FAST_RADPS, FAST_RADPS)}),
         sent_s=Spread(lambda wire, msg: seconds_of(msg.header.stamp) if msg.roster else 0.0))
