@@ -15,6 +15,7 @@ boot, and is known anew before it moves.
 """
 
 from dataclasses import replace
+from functools import cached_property
 from math import asin, atan2, copysign, cos, hypot, sin
 from typing import Optional
 
@@ -27,7 +28,7 @@ from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
 from robot_swarm_orch.edge.free_zones.free_base import FreeBase
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, RADIUS, SPEED, X, Y
-from robot_swarm_orch.edge.free_zones.standstill_guarantee import GivingWay, StandstillGuarantee
+from robot_swarm_orch.edge.free_zones.standstill_guarantee import Resting, StandstillGuarantee
 from robot_swarm_orch.types import Motion, Odometry, Reason, Safety, STANDSTILL
 
 # This part of the error bound counts as arrived.
@@ -78,7 +79,6 @@ class FreeFloor:
         self._had_lease = False
         self._at_home = False
         self._stuck_for = None  # the target on the way to which it got stuck
-        self.guarantee, self._giving_way = StandstillGuarantee(config), GivingWay(robot)
         self.adopt(site, config)
 
     def adopt(self, site, config: RobotConfig) -> None:
@@ -94,6 +94,15 @@ class FreeFloor:
             radius_m = zone.clearance_m - config.footprint_radius_m
             for door in zone.doors:
                 self._doors[door] = (*zone.points[door], 1.0, 0.0, 0.0, 0.0, radius_m, 0.0, 0.0)
+
+    @cached_property
+    def guarantee(self) -> StandstillGuarantee:
+        """Return until when the robot must stand; recordings of earlier releases lack it."""
+        return StandstillGuarantee(self._config)
+
+    @cached_property
+    def _resting(self) -> Resting:
+        return Resting(self._robot)
 
     # Where the robot is
 
@@ -259,13 +268,14 @@ class FreeFloor:
         sent: the command that acts until this one does.
         """
         zone = self.zone_of(track)
-        gives_way = (base.is_lane and self._hinders(zone, body)
-                     and self._giving_way.is_due(now_s, body.pose))
-        rests = safety.stopped or base.target is None or gives_way
-        if rests and self._hinders(zone, body):
+        rests = (self._resting.is_due(now_s, body.pose, base, safety.stopped)
+                 and self._hinders(zone, body))
+        if rests:
             self.guarantee.renew(now_s, body)
-        if safety.stopped or gives_way or self.guarantee.left_s(now_s):
+        if safety.stopped:
             return STANDSTILL
+        if rests or self.guarantee.left_s(now_s):
+            base = FreeBase(base.waits, None)  # so that avoidance does not count it as stuck
         avoider, limit_mps = self._avoiders[zone.name], safety.speed_limit_mps
         fence = avoider.gate
         fence.held = held

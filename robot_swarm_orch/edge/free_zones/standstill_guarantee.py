@@ -8,17 +8,21 @@ half a meter free around a standing robot, which closes narrow passages. A guara
 room. It costs its giver up to `GUARANTEE_S` when it wants to drive again.
 """
 
-from math import dist, inf
-from typing import Optional, Tuple
+from math import hypot, inf
+from typing import Optional
 from zlib import crc32
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.kinematics import wrap_rad
+from robot_swarm_orch.edge.free_zones.free_base import FreeBase
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
 # About the age of a message plus the time in which a slow robot stops [s].
 GUARANTEE_S = 1.0
-# A robot that has not got this far [m] within its patience [s] gives way for a while [s].
-_PROGRESS_M = 0.1
+# A shorter stop gets no guarantee, or brief stops that recur would keep a robot standing [s].
+_STOPPED_S = 2.0
+# A robot that has not moved this far [m, rad] within its patience [s] gives way for a while [s].
+_PROGRESS_M, _PROGRESS_RAD = 0.3, 0.3
 _PATIENCE_S = (2.0, 6.0)
 _GIVES_WAY_S = 3.0
 
@@ -51,25 +55,39 @@ class StandstillGuarantee:
         return motion
 
 
-class GivingWay:
+class Resting:
     """
-    Decides when a robot that is held up where it cannot swerve lets the others go first.
+    Decides when a robot is going to stand for a while, so that a guarantee costs it little.
 
-    Its patience follows from its name and the number of the try, so two robots do not keep step.
+    That is when it has no target, when it has been stopped for some time, or when it is held up
+    in an entrance, where it cannot swerve. There its patience follows from its name and the number
+    of the try, so two robots do not keep step.
     """
 
     def __init__(self, robot: str):
-        """Start without a place."""
+        """Start without a pose."""
         self._robot, self._tries = robot, 0
-        self._place: Tuple[float, float] = (inf, inf)
-        self._from_s = inf
+        self._stopped_s = inf
+        self._pose: Optional[Pose] = None
+        self._gives_way_s = inf
 
-    def is_due(self, now_s: float, pose: Pose) -> bool:
-        """Return whether the robot gives way now; called while it wants to drive."""
-        place = (pose.x_m, pose.y_m)
-        if dist(place, self._place) > _PROGRESS_M or now_s >= self._from_s + _GIVES_WAY_S:
+    def is_due(self, now_s: float, pose: Pose, base: FreeBase, is_stopped: bool) -> bool:
+        """Return whether the robot rests; called in every tick in a zone."""
+        self._stopped_s = min(self._stopped_s, now_s) if is_stopped else inf
+        if base.target is None or now_s >= self._stopped_s + _STOPPED_S:
+            return True
+        return base.is_lane and self._gives_way(now_s, pose)
+
+    def _gives_way(self, now_s: float, pose: Pose) -> bool:
+        if self._has_moved(pose) or now_s >= self._gives_way_s + _GIVES_WAY_S:
             self._tries += 1
             share = crc32(f'{self._robot} patience {self._tries}'.encode()) / 2.0 ** 32
             least_s, most_s = _PATIENCE_S
-            self._place, self._from_s = place, now_s + least_s + share * (most_s - least_s)
-        return now_s >= self._from_s
+            self._pose, self._gives_way_s = pose, now_s + least_s + share * (most_s - least_s)
+        return now_s >= self._gives_way_s
+
+    def _has_moved(self, pose: Pose) -> bool:
+        before = self._pose
+        return (before is None
+                or hypot(pose.x_m - before.x_m, pose.y_m - before.y_m) > _PROGRESS_M
+                or abs(wrap_rad(pose.yaw_rad - before.yaw_rad)) > _PROGRESS_RAD)

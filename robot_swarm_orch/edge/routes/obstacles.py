@@ -63,6 +63,8 @@ class Obstacles:
     is_bound: a vehicle may still drive its order, so it keeps `behind` but cannot turn back yet.
     """
 
+    _came_from = -1  # the node before `_node`; backing out does not count
+
     def __init__(self, robot: str, config: RobotConfig, peers: PeerTable, notes: OwnObstacles):
         """Report through `notes`, and read the fleet's reports from its board."""
         self.edges: FrozenSet[Way] = frozenset()
@@ -78,7 +80,6 @@ class Obstacles:
         self._stop: Optional[_Stop] = None
         self._last_stop: Optional[_Stop] = None
         self._node = -1                          # the last one passed
-        self._came_from = -1                     # the one before; backing out does not count
         self._backs_along: Optional[Way] = None  # reaching its end does not show that it is free
         self._survey_due_s = self._decision_due_s = -inf
 

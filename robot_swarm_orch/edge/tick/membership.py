@@ -68,7 +68,13 @@ def receive(agent: AgentState, inputs: Inputs) -> None:
             agent.is_at_rest(inputs)):
         rejoin(agent)
     agent.is_handed_over = (inputs.manual or agent.is_taken_over) and (
-        agent.is_handed_over or agent.is_at_rest(inputs) and not agent.docks.is_moving)
+        agent.is_handed_over or _may_hand_over(agent, inputs))
+
+
+def _may_hand_over(agent: AgentState, inputs: Inputs) -> bool:
+    """Return whether the robot is at rest, and no neighbor relies on it staying so."""
+    return (agent.is_at_rest(inputs) and not agent.docks.is_moving
+            and not agent.standstill_s(inputs.now_s))
 
 
 def update_gate(agent: AgentState, inputs: Inputs) -> None:

@@ -8,9 +8,11 @@ import pytest
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.free_zones.free_base import FreeBase
 from robot_swarm_orch.edge.free_zones.free_gate import Gate
 from robot_swarm_orch.edge.free_zones.neighbours import Neighbours
-from robot_swarm_orch.edge.free_zones.standstill_guarantee import GUARANTEE_S, StandstillGuarantee
+from robot_swarm_orch.edge.free_zones.standstill_guarantee import (
+    GUARANTEE_S, Resting, StandstillGuarantee)
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, STANDSTILL
@@ -53,9 +55,26 @@ def test_no_guarantee_is_given_while_the_robot_moves_or_an_earlier_command_may_m
     assert guarantee.limit(10.0 + GUARANTEE_S, FORWARD) == FORWARD
 
 
+def test_a_long_stop_is_a_rest_but_brief_ones_that_recur_are_not():
+    resting, on_its_way = Resting('r1'), FreeBase(False, (5.0, 0.0))
+    assert not any(resting.is_due(0.1 * tick, AT_REST.pose, on_its_way, tick % 9 == 0)
+                   for tick in range(99))
+    assert [resting.is_due(now_s, AT_REST.pose, on_its_way, True)
+            for now_s in (11.0, 12.0, 13.0)] == [False, False, True]
+
+
+@pytest.mark.parametrize('yaw_rate_radps, gives_way', [(0.0, True), (0.2, False)])
+def test_a_robot_gives_way_in_an_entrance_unless_it_is_turning(yaw_rate_radps, gives_way):
+    resting, in_entrance = Resting('r1'), FreeBase(False, (5.0, 0.0), True)
+    rests = [resting.is_due(0.1 * tick, Pose(0.0, 0.0, 0.1 * tick * yaw_rate_radps), in_entrance,
+                            False) for tick in range(300)]
+    assert any(rests) == gives_way
+    assert rests.count(False) > 100
+
+
 def hall_with_close_doors():
-    """Return a run in which one robot leaves as another enters, with 0.1 m between them."""
-    lanes = {'a': 0.0, 'b': 1.2}
+    """Return a run in which one robot leaves as another enters, with 0.25 m between them."""
+    lanes = {'a': 0.0, 'b': 0.95}
     return Run(load_scenario({
         'duration_s': 45, 'step_s': 0.1, 'coordinators': 1, 'robot': AGILE,
         'network': {'loss_ratio': 0.3},
@@ -63,14 +82,15 @@ def hall_with_close_doors():
         'orders': [{'kind': 'go', 'robot': 'r1', 'drop': 'park_a', 'at_s': 6},
                    {'kind': 'go', 'robot': 'r2', 'drop': 'pad_b', 'at_s': 10}],
         'site': {
-            'footprint_radius_m': 0.35, 'pose_error_m': 0.2,
+            'footprint_radius_m': 0.35, 'pose_error_m': 0.1,
             'nodes': {f'{lane}{n}': [1.2 * (n - 2), y_m]
                       for lane, y_m in lanes.items() for n in range(3)},
-            'edges': [['a0', 'a1'], ['a1', 'a2'], ['b0', 'b1'], ['b1', 'b2'], ['a1', 'b1']],
+            'edges': [['a0', 'a1'], ['a1', 'a2'], ['b0', 'b1'], ['b1', 'b2'],
+                      ['a1', 'b1', 'both', 0.1]],  # slow, so that each takes its own entrance
             'places': {'park_a': ['parking', 'a0'], 'park_b': ['parking', 'b0'],
-                       'pad_a': ['parking', 'hall', 4.0, -0.8],
-                       'pad_b': ['parking', 'hall', 4.0, 2.0]},
-            'free_zones': {'hall': {'polygon': [[1.5, -1.6], [4.8, -1.6], [4.8, 2.8], [1.5, 2.8]],
+                       'pad_a': ['parking', 'hall', 5.5, -0.8],
+                       'pad_b': ['parking', 'hall', 5.5, 2.0]},
+            'free_zones': {'hall': {'polygon': [[3.0, -1.6], [6.3, -1.6], [6.3, 2.8], [3.0, 2.8]],
                                     'doors': ['a2', 'b2'], 'speed_mps': 1.0}}}}))
 
 
@@ -92,3 +112,21 @@ def test_robots_pass_each_other_in_close_entrances_and_keep_their_guarantees(mon
     result = run.finish()
     assert result.passed, result.summary()
     assert until_s
+
+
+def test_a_robot_is_handed_over_to_an_operator_only_when_its_guarantee_has_ended(monkeypatch):
+    run = hall_with_close_doors()
+    fleet = run.fleet
+
+    def promising():
+        return [robot.agent for robot in fleet.robots.values()
+                if robot.agent and robot.agent.standstill_s(robot.clock.at(fleet.now_s)) > 0.8]
+    run.advance(45.0, until=promising)
+    agent = promising()[0]
+    phases = RobotAgent.phases
+    monkeypatch.setattr(RobotAgent, 'phases', lambda one, inputs: phases(
+        one, replace(inputs, manual=one is agent)))
+    run.advance(0.5)
+    assert not agent.is_by_hand
+    run.advance(0.8)
+    assert agent.is_by_hand

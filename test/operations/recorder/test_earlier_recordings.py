@@ -29,6 +29,17 @@ def test_a_recording_of_release_0_3_0_opens_and_replays():
         assert player.play(tick).motion.speed_mps == pytest.approx(recorded(tick).motion.speed_mps)
 
 
+@pytest.mark.tier('commit')
+def test_a_recording_of_release_0_4_0_on_a_site_with_a_free_zone_replays():
+    """It is `recorded_fleets.BLOCKED_LANE`, with a free zone at the end of the lane."""
+    recording, _ = decode(Path(__file__).with_name('free_zone_0.4.0.mcap').read_bytes())
+    player = Player(recording.robot, recording.checkpoint)
+    for tick in recording.ticks:
+        decision = player.play(tick)
+        assert decision.error is None
+        assert decision.motion.speed_mps == pytest.approx(recorded(tick).motion.speed_mps)
+
+
 @pytest.mark.parametrize('name', ['bringup.supervisor:Supervisor', 'standstills.outbox:Outbox',
                                   'edge.atlas:SiteVersions', 'stops.__init__:StopLatch'])
 def test_an_old_path_allows_no_more_than_the_new_one(name):
