@@ -62,7 +62,7 @@ class GrantTiming:
         report = request.report
         if request.count >= len(report.wanted):
             return False
-        if request.count < report.passing_ahead:
+        if request.count < report.passing_ahead or self._ends_in_doorway(request):
             return True
         missing_m = self._lookahead_m - request.ahead_m
         if report.follows:  # then the edge node drives, so the time of a turn is known
@@ -71,6 +71,11 @@ class GrantTiming:
                 missing_m -= self._turns_ahead_m(request)
         return missing_m > 0.0 or (
             report.safety == Reason.AUTHORITY and self._rests_short_of_its_base(request))
+
+    def _ends_in_doorway(self, request: ReservationRequest) -> bool:
+        """Return whether a base ends where no vehicle is sent, as it can after a restart."""
+        door = self._site.guards.get(request.end)
+        return door is not None and not door.is_lift
 
     def _turns_ahead_m(self, request: ReservationRequest) -> float:
         """Return how far a robot could cruise in the time that the turns of its base take."""
