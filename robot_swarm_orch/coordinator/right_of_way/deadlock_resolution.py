@@ -254,7 +254,7 @@ class DeadlockResolution:
         plan, is_urgent = JointPlan(self._graph, trips), self._situation.is_urgent(problem.first)
         in_the_way = [other for other in self._running if other.plan.nodes & plan.nodes
                       or other.plan.robots & plan.robots]
-        if self._still_fits(problem, trips) and all(
+        if self._still_fits(problem, trips, in_the_way) and all(
                 is_urgent and not other.is_urgent for other in in_the_way):
             running = RunningPlan(now_s, plan, problem.first, self._requests, self._situation)
             self._running = [*(one for one in self._running if one not in in_the_way), running]
@@ -263,11 +263,18 @@ class DeadlockResolution:
         else:
             self._efforts[problem.first].frozen.update(plan.nodes)
 
-    def _still_fits(self, problem: Problem, trips: List[Trip]) -> bool:
-        """Return whether the robots with trips are where they were, and no other in their way."""
+    def _still_fits(self, problem: Problem, trips: List[Trip],
+                    displaced: Sequence[RunningPlan]) -> bool:
+        """
+        Return whether the robots with trips are where they were, and no other in their way.
+
+        One that is still making way for a displaced plan is in the way: once that plan has ended,
+        it turns back, and so keeps the nodes that it was leaving.
+        """
         robots, position = {trip.robot for trip in trips}, self._situation.position
         locked = {node for trip in trips for move in trip.moves for node in move.locks}
         owners = self._requests.keys() & {self._keeper.owner.get(node, -1) for node in locked}
         return (all(robot in self._requests and position(robot) == problem.positions[robot]
                     for robot in robots)
-                and locked.isdisjoint(map(position, owners - robots)))
+                and locked.isdisjoint(map(position, owners - robots))
+                and all(other.plan.robots.isdisjoint(owners - robots) for other in displaced))

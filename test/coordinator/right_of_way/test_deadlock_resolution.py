@@ -126,6 +126,21 @@ def test_a_robot_with_a_low_battery_goes_first(plans):
 
 
 @pytest.mark.tier('commit')
+def test_an_urgent_plan_waits_until_the_plan_that_it_displaces_has_put_a_robot_aside(plans):
+    """Otherwise r2 turns back into the corridor, which it still holds, and the plan fails."""
+    sidings = {'west_bay': ([2, 2], 'n1'), 'east_bay': ([10, 2], 'n5'), 'plug': ([10, -2], 'n5')}
+    site = {'nodes': {**CORRIDOR['nodes'], **{name: at for name, (at, _) in sidings.items()}},
+            'edges': CORRIDOR['edges'] + [[node, name] for name, (_, node) in sidings.items()],
+            'places': {**CORRIDOR['places'], 'plug': ['charger', 'plug'],
+                       'park': ['parking', 'west_bay'], 'desk': ['station', 'n1']}}
+    robots = {'r1': {'at': 'east'}, 'r2': {'at': 'n3'}, 'r3': {'at': 'west', 'battery': 0.15}}
+    result = run(site, robots, [go('r1', 'desk'), go('r2', 'east')], step_s=0.1)
+    assert result.passed, result.summary()
+    assert [first for _, first in plans[:2]] == [0, 2]
+    assert [first for _, first in plans].count(2) == 1
+
+
+@pytest.mark.tier('commit')
 def test_robots_on_their_way_into_and_out_of_a_free_zone_pass_in_its_only_corridor(plans):
     site = load_site({**CORRIDOR, 'free_zones': {'hall': {
         'polygon': [[12.9, -4], [20, -4], [20, 4], [12.9, 4]], 'doors': ['n6']}},
