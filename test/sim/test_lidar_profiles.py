@@ -86,6 +86,15 @@ def test_a_failed_lidar_stops_the_robot_until_it_is_repaired(profile, action):
     assert speeds()[-1] > least_mps
 
 
+def test_a_lidar_that_is_plugged_in_frozen_stops_the_robot_again():
+    """Its first scan is a true one, so the robot may drive until the scans repeat."""
+    result, speeds = drive('lds02', duration_s=9, events=[
+        {'at_s': CRUISES_S, 'unplug_lidar': 'r001'},
+        {'at_s': CRUISES_S + 1.2, 'freeze_lidar': 'r001'}])
+    assert not result.violations
+    assert speeds()[-1] == 0.0
+
+
 def test_a_cover_that_reads_as_inf_is_missed_unless_stated_and_the_checker_finds_that():
     result, _ = drive('microscan3', lidar_parameters={}, events=fault('cover_lidar'))
     assert 'without a working lidar (covered)' in result.violations[0]

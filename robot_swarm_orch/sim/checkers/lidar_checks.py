@@ -6,7 +6,7 @@ from typing import Dict, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.checkers.checker import Checker
-from robot_swarm_orch.sim.hardware.lidars import Lidar
+from robot_swarm_orch.sim.hardware.lidars import Lidar, LidarFault
 
 
 class BlindDrivingChecker(Checker):
@@ -16,11 +16,16 @@ class BlindDrivingChecker(Checker):
         """Take the lidar timeout and the control period of all robots."""
         self._config = config
         self._driven_s: Dict[Tuple[str, int], float] = {}
+        self._unplugged: Dict[str, int] = {}  # how many lidars of each robot were, last tick
 
     def feed(self, time_s: float, robot: str, boots: int, lidars: Sequence[Lidar],
              drives: bool) -> None:
         """Check one tick; drives: the robot moves, and is commanded to. A restart counts anew."""
         faults, config = [lidar.fault.value for lidar in lidars if lidar.fault], self._config
+        unplugged = sum(lidar.fault is LidarFault.UNPLUGGED for lidar in lidars)
+        if unplugged < self._unplugged.get(robot, 0):
+            self._driven_s.pop((robot, boots), None)  # its first scan is true, even if it freezes
+        self._unplugged[robot] = unplugged
         driven_s = self._driven_s.pop((robot, boots), 0.0) + drives * config.tick_s
         if len(faults) < len(lidars):
             return
