@@ -8,7 +8,7 @@ node where waiting blocks no cross traffic. A request lists each node of the rou
 that its lane locks beside it, without saying which are which.
 """
 
-from typing import Dict, Iterable, List, NamedTuple, Optional, Tuple
+from typing import Container, Dict, Iterable, List, NamedTuple, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.routing.move_graph import Lane
@@ -34,7 +34,7 @@ class Units:
     def __init__(self, site: Site):
         """Read the site once."""
         self.junction = [site.is_junction(n) for n in range(site.node_count)]
-        self._escape = site.escape
+        self._escape, self._rides = site.escape, site.rides
         self.single_lanes = SingleLanes(site)
         self.edges: Dict[Lane, Tuple[float, Nodes]] = {}  # length [m], nodes locked beside
         for a in range(site.node_count):
@@ -60,16 +60,21 @@ class Units:
     def start(self, report: Report) -> int:
         """Return the held node from which the wanted nodes go on: as a rule the last one."""
         end = report.held[-1]
+        if (end, report.wanted[0]) in self._rides:
+            # The cabin on that level may only be locked beside the lane out of the lift.
+            return next((node for node in reversed(report.held)
+                         if self._begins_lane(node, report.wanted, self._rides)), end)
         if (end, report.wanted[0]) in self.edges:
             return end
         return next((node for fits in (self._begins_lane, self._has_edge)
                      for node in reversed(report.held) if fits(node, report.wanted)), end)
 
-    def _begins_lane(self, node: int, wanted: Nodes) -> bool:
+    def _begins_lane(self, node: int, wanted: Nodes, but: Container[Lane] = ()) -> bool:
         """Return whether the wanted nodes begin with what one lane from a node locks."""
         for index, after in enumerate(wanted[:self._beside_max + 1]):
             edge = self.edges.get((node, after))
-            if edge is not None and all(beside in edge[1] for beside in wanted[:index]):
+            if (edge is not None and (node, after) not in but
+                    and all(beside in edge[1] for beside in wanted[:index])):
                 return True
         return False
 

@@ -92,3 +92,19 @@ def test_a_robot_drives_two_diagonals_that_lock_the_same_node(is_vda5050):
         'robot': {'speed_mps': 1.0}, 'step_s': 0.05, 'duration_s': 20,
         'orders': [{'kind': 'go', 'drop': 'goal'}]}))
     assert result.passed, result.summary()
+
+
+@pytest.mark.parametrize('held, wanted, start', [
+    ('cabin1 cabin2', 'cabin0 hall1', 'cabin1'), ('cabin1 cabin2', 'cabin0 hall2', 'cabin2'),
+    ('cabin2 cabin1', 'cabin0 hall0', 'cabin1')])
+def test_a_level_that_is_locked_beside_the_exit_of_a_lift_is_not_taken_for_a_ride(
+        held, wanted, start):
+    site = load_site({
+        'nodes': {f'{kind}{level}': [x_m, 20 * level]
+                  for kind, x_m in (('cabin', 0), ('hall', 3)) for level in range(3)},
+        'edges': [[f'cabin{level}', f'hall{level}'] for level in range(3)],
+        'devices': {'lift': {'kind': 'lift', 'nodes': {
+            f'floor_{level}': f'cabin{level}' for level in range(3)}}}})
+    held, wanted = (tuple(map(site.node_names.index, names.split())) for names in (held, wanted))
+    found = Units(site).start(SimpleNamespace(held=held, wanted=wanted))
+    assert site.node_names[found] == start
