@@ -131,7 +131,9 @@ class DeepLanes:
         """Return the places behind its drop that an order should take instead, the best first."""
         state, place = self._state, order.place('drop')
         lane = self._site.deep_lane_of(place)
-        is_first = lane is not None and robot_in(state, lane) == order.robot
+        if lane is None:
+            return []
+        is_first = robot_in(state, lane) == order.robot
         return [one for one in self.better_behind(order, place)
                 if not state.slots.picks_at(one) and all(
                     is_first and self._may_take(order, one, state.live[other])

@@ -7,7 +7,6 @@ Estimates that differ much from what the log has are recorded there. They are hi
 without them starts from the configuration and measures again.
 """
 
-from dataclasses import replace
 from math import inf, isnan
 from typing import Dict, List, Tuple
 
@@ -21,6 +20,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.charging import NO_CURRENT
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import DOCK_FAILED, Report
+from robot_swarm_orch.util.fast_dataclass import changed
 
 _RECORD_EVERY_S = 2.0
 _DIFFERENT = 1.3
@@ -79,7 +79,7 @@ class BatteryMonitor:
         if gauge.rate and gauge.rate != known:
             self._charge_rate = gauge.rate
         if gauge.charge != report.battery and not isnan(gauge.charge) and self._charger_at:
-            self._estimated[report.robot] = report, replace(report, battery=gauge.charge)
+            self._estimated[report.robot] = report, changed(report, battery=gauge.charge)
 
     def with_estimate(self, report: Report) -> Report:
         """Return a robot's newest report with the estimated charge, and any other as it is."""
