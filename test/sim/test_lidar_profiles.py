@@ -3,13 +3,16 @@
 """Robots whose simulated lidars have the quirks of real drivers, and fail."""
 
 from math import inf
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.checkers.lidar_checks import BlindDrivingChecker
 from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
 from robot_swarm_orch.sim.hardware.lidar_profiles import PROFILES
-from robot_swarm_orch.sim.hardware.lidars import parse_lidars, parse_outages
+from robot_swarm_orch.sim.hardware.lidars import LidarFault, parse_lidars, parse_outages
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.checkers.catalog import CHECKERS
@@ -93,6 +96,16 @@ def test_a_lidar_that_is_plugged_in_frozen_stops_the_robot_again():
         {'at_s': CRUISES_S + 1.2, 'freeze_lidar': 'r001'}])
     assert not result.violations
     assert speeds()[-1] == 0.0
+
+
+def test_a_lidar_that_is_plugged_in_covered_earns_no_more_time():
+    config = RobotConfig()
+    checker, setup = BlindDrivingChecker(config), SimpleNamespace(profile=PROFILES['lds02'])
+    for tick in range(round(3.0 / config.tick_s)):
+        kind = (LidarFault.UNPLUGGED, LidarFault.COVERED)[tick // 3 % 2]
+        lidar = SimpleNamespace(fault=kind, setup=setup)
+        checker.feed(tick * config.tick_s, 'r001', 0, [lidar], drives=True)
+    assert 'without a working lidar' in checker.violations[0]
 
 
 def test_a_cover_that_reads_as_inf_is_missed_unless_stated_and_the_checker_finds_that():

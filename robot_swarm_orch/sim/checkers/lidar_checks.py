@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that a robot stops when all of its lidars have failed."""
 
-from typing import Dict, Sequence, Tuple
+from typing import Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.checkers.checker import Checker
@@ -16,16 +16,16 @@ class BlindDrivingChecker(Checker):
         """Take the lidar timeout and the control period of all robots."""
         self._config = config
         self._driven_s: Dict[Tuple[str, int], float] = {}
-        self._unplugged: Dict[str, int] = {}  # how many lidars of each robot were, last tick
+        self._faults: Dict[str, List[Optional[LidarFault]]] = {}  # of each robot's last tick
 
     def feed(self, time_s: float, robot: str, boots: int, lidars: Sequence[Lidar],
              drives: bool) -> None:
         """Check one tick; drives: the robot moves, and is commanded to. A restart counts anew."""
         faults, config = [lidar.fault.value for lidar in lidars if lidar.fault], self._config
-        unplugged = sum(lidar.fault is LidarFault.UNPLUGGED for lidar in lidars)
-        if unplugged < self._unplugged.get(robot, 0):
-            self._driven_s.pop((robot, boots), None)  # its first scan is true, even if it freezes
-        self._unplugged[robot] = unplugged
+        before = self._faults.get(robot, [])
+        self._faults[robot] = [lidar.fault for lidar in lidars]
+        if (LidarFault.UNPLUGGED, LidarFault.FROZEN) in zip(before, self._faults[robot]):
+            self._driven_s.pop((robot, boots), None)  # the scan that it repeats is a true one
         driven_s = self._driven_s.pop((robot, boots), 0.0) + drives * config.tick_s
         if len(faults) < len(lidars):
             return
