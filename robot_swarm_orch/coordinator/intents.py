@@ -40,7 +40,8 @@ class Intent:
 
     Written by dispatch: `node` of its place; whether it `is_sent` there now, and `is_urgent` on
     that drive; whether it `must_charge`; `stays_below`, the charge below which it is not moved
-    off; `charge_rate`, per second; `came_s` and `came_with`, when and with what charge it came.
+    off; `charge_rate`, per second; `came_s` and `came_with`, when and with what charge it came;
+    `way_back`, what the drive back to its charger would use while it makes way.
     Written by traffic control: `stage`; `left_with`, its charge when it began to make way;
     `lost`, how much of that it has used before it was back. Both can span several absences.
     """
@@ -56,6 +57,7 @@ class Intent:
     lost: float = 0.0
     came_s: float = inf
     came_with: float = 1.0
+    way_back: float = 0.0
 
     @property
     def must_regain(self) -> bool:

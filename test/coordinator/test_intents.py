@@ -42,6 +42,12 @@ def test_only_a_very_low_robot_refuses_to_leave_its_charger(battery, stays):
     assert is_pinned(View(SITE, [THERE], [battery])) == stays
 
 
+@pytest.mark.parametrize('cost, least', [(0.02, 0.1), (0.12, 0.24), (0.18, 0.3), (0.25, 0.35)])
+def test_a_low_robot_makes_way_only_if_it_keeps_half_its_charge(monkeypatch, cost, least):
+    monkeypatch.setattr(Forecast, 'making_way', lambda *_: cost)
+    assert updated(View(SITE, [THERE], [0.2])).least('r0') == pytest.approx(least)
+
+
 @pytest.mark.parametrize('battery, stays', [(0.19, True), (0.21, True), (0.23, False)])
 def test_a_robot_that_is_back_stays_until_it_has_gained_twice_its_loss(battery, stays):
     view = View(SITE, [THERE], [battery])

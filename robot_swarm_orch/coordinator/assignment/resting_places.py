@@ -12,7 +12,7 @@ from typing import Collection, Mapping, Optional
 
 from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
-from robot_swarm_orch.coordinator.intents import Intent
+from robot_swarm_orch.coordinator.intents import Intent, Stage
 from robot_swarm_orch.coordinator.state import commands
 from robot_swarm_orch.site import PlaceKind
 
@@ -42,12 +42,19 @@ def update_intents(forecast: Forecast, plan: ChargingPlan) -> None:
         intent.must_charge = node in forecast.charger_at and not forecast.is_full(name) and (
             name in plan.busy or view.battery(name) < view.config.charge_enough)
         if intent.must_charge:
-            charging[name] = intent
+            charging[name], intent.way_back = intent, _way_back(forecast, name, intent)
         # On a dense site, a return to rest would only move other robots.
         if intent.must_charge or intent.is_urgent or not is_dense:
             view.intents[number] = intent
     if not state.alarms:
         _protect(forecast, charging, bool(plan.waiting))
+
+
+def _way_back(forecast: Forecast, name: str, intent: Intent) -> float:
+    view = forecast.view
+    if intent.stage is Stage.SETTLED or not view.is_working(name):
+        return 0.0
+    return float(view.way_s(name, view.node(name), intent.node) * view.consumption(name).route)
 
 
 def _protect(forecast: Forecast, charging: Mapping[str, Intent], has_queue: bool) -> None:

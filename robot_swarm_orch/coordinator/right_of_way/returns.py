@@ -31,8 +31,8 @@ _PATIENCE_S = 60.0
 
 _BETWEEN_COMMANDS_S = 2.0
 
-_KEPT_SHARE = 0.7
-"""A robot that is low stops waiting once it has only this share of the charge it left with."""
+_KEPT_SHARE = 0.6
+"""A low robot stops waiting in time to be back with this share of the charge it left with."""
 
 
 @dataclass
@@ -93,8 +93,8 @@ class Returns:
                  being_cleared: Callable[[], Set[int]]) -> bool:
         """Drop the robots that have passed; return whether the absent one is to return now."""
         intent, robot, passers = absence.intent, request.number, absence.passers
-        if intent.must_charge and (
-                request.report.battery < _KEPT_SHARE * min(intent.left_with, self._low)):
+        back_with = request.report.battery - intent.way_back
+        if intent.must_charge and back_with < _KEPT_SHARE * min(intent.left_with, self._low):
             return True
         for other in list(passers):
             if not self._is_awaited(now_s, other, absence):

@@ -142,9 +142,13 @@ class Forecast:
         return float(routes.longest_s * use.pace * (2.0 * use.drive + waits * use.rest))
 
     def least(self, robot: str) -> float:
-        """Return the least charge with which a robot can make way and keep half or its reserve."""
+        """
+        Return the least charge with which a robot can make way and keep half of it.
+
+        One that is no longer low needs to keep only its reserve.
+        """
         cost, reserve = self.making_way(robot), float(self._config.battery_reserve)
-        return max(reserve, cost + min(cost, reserve))
+        return max(reserve, min(2.0 * cost, max(self._config.charge_below, cost + reserve)))
 
     def is_very_low(self, robot: str) -> bool:
         """Return whether a robot's charging goes before orders; otherwise it yields to them."""
