@@ -116,6 +116,18 @@ def test_a_person_with_robots_in_every_straight_way_out_walks_around_them():
     assert not zones.is_near(goal, 0.3)
 
 
+def test_a_visitor_can_walk_every_way_out_that_it_plans():
+    rng, plan, walked = Random(1), FloorPlan(SITE, ()), 0
+    for _ in range(100):
+        centers = np.array([rng.uniform(0.85, 1.3) * np.exp(2j * np.pi * rng.random())
+                            for _ in range(2)]) + 6
+        zones = RobotZones(centers, np.zeros(2), np.full(2, 0.5))
+        if path := zones.exit_path(6 + 0j, 0.3, plan):
+            steps, walked = np.linspace(6 + 0j, path[-1], 100), walked + 1
+            assert all(zones.allow_step(*step, 0.3) for step in zip(steps, steps[1:])), centers
+    assert walked > 80
+
+
 def test_a_forklift_that_robots_stand_around_squeezes_between_two_of_them():
     centers = 6 + 2.1 * np.exp(2j * np.pi * np.arange(4) / 4)
     zones, plan = RobotZones(centers, np.zeros(4), np.full(4, 0.75)), FloorPlan(SITE, ())

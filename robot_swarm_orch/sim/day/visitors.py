@@ -99,9 +99,10 @@ class RobotZones(NamedTuple):
 
     def _reachable(self, start: complex, radius_m: float) -> np.ndarray:
         """Return which samples of `_RAYS` somebody gets to without coming too near to a robot."""
-        points = (start + _RAYS)[:, :, None]
-        is_barred = ((np.abs(points - self.centers) < np.abs(start - self.centers))
-                     & self.touched_by(points, radius_m)).any(axis=2)
+        rays = _RAYS[:, :, None]
+        # The point of each path that is nearest to each robot, also between two samples.
+        share = np.clip(((self.centers - start) / rays).real, 0.0, 1.0)
+        is_barred = ((share > 1e-9) & self.touched_by(start + share * rays, radius_m)).any(axis=2)
         is_barred[:, 0] |= [self._passes_corner(start, start + ray[0], radius_m) for ray in _RAYS]
         return np.asarray(~np.logical_or.accumulate(is_barred, axis=1))
 
