@@ -8,6 +8,7 @@ from typing import Callable, Collection, Dict, Optional, Tuple, TypeVar
 from robot_swarm_orch.coordinator.assignment.arrivals import stops_of
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Itinerary
 from robot_swarm_orch.coordinator.right_of_way.scheduling import SCHEDULE, Scheduling
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -20,13 +21,15 @@ _FRESH_S = 1.0
 """An estimate is reused for this long, unless an order begins or ends [s]."""
 
 
-def itinerary_of(view: Availability, plan: ChargingPlan, number: int) -> Itinerary:
+def itinerary_of(forecast: Forecast, plan: ChargingPlan, number: int) -> Itinerary:
     """Return what the schedule needs to know of a robot."""
+    view = forecast.view
     state, name = view.state, view.state.keeper.names[number]
     order = state.live.get(state.robots[name].order_id)
     stops, use = () if order is None else stops_of(view, order), view.consumption(name)
     return Itinerary(stops, use.slowest_pace if stops and stops[0].is_loaded else use.pace,
-                     plan.is_urgent or view.is_dense and bool(view.site.chargers))
+                     plan.is_urgent or view.is_dense and bool(view.site.chargers),
+                     frozenset() if stops else forecast.out_of_range(name))
 
 
 class ExpectedWaits:

@@ -514,7 +514,8 @@ class Leader:
         return amendments.checked(event, self.availability, self.dispatch.fleet.groups)
 
     def _itinerary(self, number: int) -> Itinerary:
-        return itinerary_of(self.availability, self.dispatch.fleet.charging.plan, number)
+        fleet = self.dispatch.fleet
+        return itinerary_of(fleet.forecast, fleet.charging.plan, number)
 
     def _is_paused(self, robot: str) -> bool:
         return self.traffic.is_paused(self.keeper.numbers[robot])

@@ -48,6 +48,15 @@ def test_a_low_robot_makes_way_only_if_it_keeps_half_its_charge(monkeypatch, cos
     assert updated(View(SITE, [THERE], [0.2])).least('r0') == pytest.approx(least)
 
 
+def test_a_robot_makes_way_only_as_far_as_it_still_reaches_a_charger():
+    def out_of_range(battery):
+        return updated(View(SITE, [AWAY], [battery])).out_of_range('r0')
+    needed = updated(View(SITE, [AWAY], [0.5])).to_charger('r0')
+    assert out_of_range(needed) > out_of_range(3.0 * needed)
+    assert out_of_range(needed).isdisjoint({AWAY, *SITE.successors[AWAY]})
+    assert not (out_of_range(0.5) or out_of_range(nan) or out_of_range(0.1 * needed))
+
+
 @pytest.mark.parametrize('battery, stays', [(0.19, True), (0.21, True), (0.23, False)])
 def test_a_robot_that_is_back_stays_until_it_has_gained_twice_its_loss(battery, stays):
     view = View(SITE, [THERE], [battery])

@@ -48,11 +48,13 @@ class Itinerary(NamedTuple):
     What allocation knows of a robot: the stops that its order has left, and its pace.
 
     is_charge_short: whether a battery of the fleet could run empty if charging is put off.
+    out_of_range: the nodes to which it cannot afford to make way.
     """
 
     stops: Tuple[Stop, ...] = ()
     pace: float = 1.0
     is_charge_short: bool = False
+    out_of_range: FrozenSet[int] = frozenset()
 
 
 class Base:
@@ -122,7 +124,7 @@ class RobotErrands:
 
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
                 shut: FrozenSet[Lane]) -> Errand:
-        order_stops, pace, is_charge_short = self._itinerary(request.number)
+        order_stops, pace, is_charge_short, out_of_range = self._itinerary(request.number)
         intent = self._situation.intents.get(request.number)
         if intent is not None and request.goal < 0:
             order_stops = ()  # a loaded robot that charges or waits does not set out by itself
@@ -142,11 +144,13 @@ class RobotErrands:
         else:
             aside = _FROM_REST / idle
         closed = self._restrictions.closed_to(request.number)
+        barred = self._situation.obstructions.barred_to(request.number)
+        if out_of_range and not stops:
+            barred |= out_of_range - {base.node}
         return Errand(
             base.node, arrives_s + stay_s, yaw_rad, not (is_there or is_detained),
             leaving=self._leaving(now_s, base, arrives_s, pace), pace=pace, weight=weight,
-            aside=aside, barred=self._situation.obstructions.barred_to(request.number),
-            closed_lanes=shut | closed if shut else closed,
+            aside=aside, barred=barred, closed_lanes=shut | closed if shut else closed,
             leaves_late=ends_on_charger and not has_order and request.report.battery < _NEARLY_FULL
         ).with_stops(stops)
 

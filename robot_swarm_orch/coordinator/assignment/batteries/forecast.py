@@ -7,7 +7,7 @@ All results are charges, where 1 is a full battery.
 """
 
 from math import inf, isnan, nan
-from typing import Dict, List, Sequence, Set, Tuple
+from typing import Dict, FrozenSet, List, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability, SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.energy import STOP_S
@@ -23,6 +23,7 @@ _AREAS_FRESH_S = 5.0  # for so long, a route to a charger is not searched again
 _FADING = 0.9        # share of the worst overrun that is still expected after one more trip
 _NEW_CHANGE = 0.5    # weight of the latest change of robots at a charger
 _CHANGE_MAX_S = 60.0
+_STEP_ASIDE_S = 20.0  # a detour that any robot makes, since it may be the way to its charger
 _TRIAL = 0.05        # what a robot loses on a charger until it is known to have failed
 
 _DETOUR_SHARE = 0.33
@@ -134,6 +135,20 @@ class Forecast:
         else:  # it is cut off from them, and may have to come all the way back
             extra = 2.0 * self.view.trip_s(robot, (node,)) * self.view.consumption(robot).route
         return bool(extra <= _DETOUR_SHARE * self.view.battery(robot))
+
+    def out_of_range(self, robot: str) -> FrozenSet[int]:
+        """Return the nodes from which a robot would no longer reach a charger, as it does now."""
+        view, use = self.view, self.view.consumption(robot)
+        range_s, node = view.battery(robot) / (use.drive * use.slowest_pace), view.node(robot)
+        if not (range_s < 2.0 * view.parts.travel.routes.longest_s and node >= 0
+                and (chargers := self.chargers_of(robot))):
+            return frozenset()
+        routes = view.routes(robot)
+        back_s = routes.to(*(self.node_at[name] for name in chargers))
+        if back_s[node] > range_s:
+            return frozenset()
+        is_too_far = routes.from_node(node) + back_s > max(range_s, back_s[node] + _STEP_ASIDE_S)
+        return frozenset(is_too_far.nonzero()[0].tolist())
 
     def making_way(self, robot: str) -> float:
         """Return what making way for one trip can cost a robot, with the wait for others."""
