@@ -197,13 +197,13 @@ def test_a_very_low_robot_passes_a_limited_area_before_a_fuller_one_sets_out(bat
 
 
 @pytest.mark.parametrize('at, battery, takes_over', [
-    ('c', 0.09, True), ('c', 0.11, False), ('e', 0.09, False)])
-def test_an_emptier_and_nearer_robot_takes_the_charger_that_another_is_sent_to(
+    ('c', 0.09, True), ('c', 0.11, False), ('e', 0.09, False), ('h', 0.09, False)])
+def test_an_emptier_robot_on_the_route_takes_the_charger_that_another_is_sent_to(
         at, battery, takes_over):
     site = load_site({
-        'name': 'corridor', 'edges': list(map(list, 'ac cb cd be ef fg ga'.split())),
+        'name': 'corridor', 'edges': list(map(list, 'ac cb cd be ef fg ga hd'.split())),
         'nodes': {'a': [0, 0], 'b': [3, 3], 'c': [3, 0], 'd': [6, 0],
-                  'e': [3, 6], 'f': [0, 6], 'g': [0, 3]},
+                  'e': [3, 6], 'f': [0, 6], 'g': [0, 3], 'h': [9, 0]},
         'places': {'charger': ['charger', 'd']}})
     plan = planned(site, [0.1, battery], [site.node_named('a'), site.node_named(at)],
                    parking=[('r0', 'charger')], robot=RobotConfig(battery_drive_h=0.05))

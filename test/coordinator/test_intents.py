@@ -5,6 +5,7 @@
 from math import nan
 
 import pytest
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan, plan_charging
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.resting_places import update_intents
@@ -48,13 +49,14 @@ def test_a_low_robot_makes_way_only_if_it_keeps_half_its_charge(monkeypatch, cos
     assert updated(View(SITE, [THERE], [0.2])).least('r0') == pytest.approx(least)
 
 
-def test_a_robot_makes_way_only_as_far_as_it_still_reaches_a_charger():
-    def out_of_range(battery):
-        return updated(View(SITE, [AWAY], [battery])).out_of_range('r0')
-    needed = updated(View(SITE, [AWAY], [0.5])).to_charger('r0')
-    assert out_of_range(needed) > out_of_range(3.0 * needed)
-    assert out_of_range(needed).isdisjoint({AWAY, *SITE.successors[AWAY]})
-    assert not (out_of_range(0.5) or out_of_range(nan) or out_of_range(0.1 * needed))
+@pytest.mark.parametrize('lasts_s, barred', [(60, ['far']), (600, []), (1, []), (nan, [])])
+def test_a_robot_makes_way_only_as_far_as_it_still_reaches_a_charger(lasts_s, barred):
+    site = load_site({
+        'name': 'cross', 'nodes': {'a': [0, 0], 'near': [0, 3], 'far': [90, 0], 'c': [-9, 0]},
+        'edges': [['a', 'near'], ['a', 'far'], ['a', 'c']], 'places': {'ch': ['charger', 'c']}})
+    battery = lasts_s / (3600.0 * RobotConfig().battery_drive_h)
+    forecast = updated(View(site, [site.node_named('a')], [battery]))
+    assert forecast.out_of_range('r0') == set(map(site.node_named, barred))
 
 
 @pytest.mark.parametrize('battery, stays', [(0.19, True), (0.21, True), (0.23, False)])

@@ -48,7 +48,7 @@ class Itinerary(NamedTuple):
     What allocation knows of a robot: the stops that its order has left, and its pace.
 
     is_charge_short: whether a battery of the fleet could run empty if charging is put off.
-    out_of_range: the nodes to which it cannot afford to make way.
+    out_of_range: the next nodes to which it cannot afford to make way.
     """
 
     stops: Tuple[Stop, ...] = ()

@@ -361,11 +361,12 @@ class _Round:
         return has_gained and not self._is_about_to_leave(holder)
 
     def _is_ahead_of(self, holder: str, robot: str, charger: str) -> bool:
-        """Return whether a robot is emptier than the one that is sent to a charger, and nearer."""
+        """Return whether a robot would have to make way for a fuller one sent to a charger."""
         view, goal = self._view, self._forecast.node_at[charger]
-        start = view.node(holder)
+        start, node = view.node(holder), view.node(robot)
         return (start not in (goal, -1) and view.battery(robot) < view.battery(holder)
-                and view.way_s(robot, view.node(robot), goal) < view.way_s(holder, start, goal))
+                and view.way_s(robot, node, goal) < view.way_s(holder, start, goal)
+                and node in view.routes(holder).route(start, goal))
 
     def _yields_return(self, holder: str, robot: str, is_endangered: bool) -> bool:
         """Return whether a robot that has made way leaves its charger to a much emptier one."""

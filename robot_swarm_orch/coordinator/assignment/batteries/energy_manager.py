@@ -202,9 +202,11 @@ class EnergyManager:
             self.loaded[name] = needs
 
     def _keeps(self, order: OrderRecord) -> float:
-        """Return what a robot is to have left at a charger; with a load, only its reserve."""
-        if order.state in saga.CARRYING or self._view.battery(order.robot) >= _NEARLY_FULL:
+        """Return what a robot is to have left at a charger; with a load, nothing for a queue."""
+        if self._view.battery(order.robot) >= _NEARLY_FULL:
             return float(self._reserve)
+        if order.state in saga.CARRYING:
+            return float(self._reserve + min(self._forecast.overrun, self._reserve))
         return float(self._reserve + self._forecast.queueing(order.robot))
 
     def _needs(self, order: OrderRecord) -> float:

@@ -31,7 +31,11 @@ _DETOUR_SHARE = 0.33
 
 
 class Forecast:
-    """The energy needs of a fleet's robots; `update` comes before each decision."""
+    """
+    The energy needs of a fleet's robots; `update` comes before each decision.
+
+    overrun: how much more than their routes cost robots have lately used to reach a charger.
+    """
 
     def __init__(self, view: Availability):
         """Start without a queue."""
@@ -49,7 +53,7 @@ class Forecast:
         self._queue_due_s = -inf
         self._clearing_s: Dict[str, float] = {}
         self._expected: Dict[str, float] = {}  # robot -> its charge on arrival at its charger
-        self._overrun, self._is_dense = 0.0, view.is_dense
+        self.overrun, self._is_dense = 0.0, view.is_dense
         self._sent_s: Dict[str, float] = {}    # robot -> when it was sent to its charger
         self._change_s = SWAP_S                # how long chargers have lately waited for a robot
 
@@ -76,9 +80,9 @@ class Forecast:
             if goal >= 0 and node not in (goal, -1) and name not in self.view.out_of_service:
                 expected[name] = self._expected.get(name) or (
                     self.view.battery(name) - self.to_charger(name))
-                self._overrun = max(self._overrun, expected[name] - self.view.battery(name))
+                self.overrun = max(self.overrun, expected[name] - self.view.battery(name))
             elif name in self._expected:
-                self._overrun *= _FADING
+                self.overrun *= _FADING
         self._expected = expected
 
     def _learn_change(self) -> None:
@@ -137,7 +141,11 @@ class Forecast:
         return bool(extra <= _DETOUR_SHARE * self.view.battery(robot))
 
     def out_of_range(self, robot: str) -> FrozenSet[int]:
-        """Return the nodes from which a robot would no longer reach a charger, as it does now."""
+        """
+        Return the next nodes from which a robot would no longer reach a charger, as it does now.
+
+        Further nodes are left open, since the robot may have charged before it gets to them.
+        """
         view, use = self.view, self.view.consumption(robot)
         range_s, node = view.battery(robot) / (use.drive * use.slowest_pace), view.node(robot)
         if not (range_s < 2.0 * view.parts.travel.routes.longest_s and node >= 0
@@ -147,8 +155,9 @@ class Forecast:
         back_s = routes.to(*(self.node_at[name] for name in chargers))
         if back_s[node] > range_s:
             return frozenset()
-        is_too_far = routes.from_node(node) + back_s > max(range_s, back_s[node] + _STEP_ASIDE_S)
-        return frozenset(is_too_far.nonzero()[0].tolist())
+        there_s, most_s = routes.from_node(node), max(range_s, back_s[node] + _STEP_ASIDE_S)
+        return frozenset(one for one in self._site.successors[node]
+                         if there_s[one] + back_s[one] > most_s)
 
     def making_way(self, robot: str) -> float:
         """Return what making way for one trip can cost a robot, with the wait for others."""
@@ -313,5 +322,5 @@ class Forecast:
         """
         config = self._config
         most = 0.5 * (config.charge_below + config.charge_enough) - config.battery_reserve
-        traffic = inf if self.view.is_dense else self._overrun
+        traffic = inf if self.view.is_dense else self.overrun
         return min(self._queue_s * self.view.consumption(robot).rest + traffic, 0.75 * most)
