@@ -196,6 +196,16 @@ def test_a_very_low_robot_passes_a_limited_area_before_a_fuller_one_sets_out(bat
     assert set(plan.to_charge) == sent and plan.busy == {'r0', 'r1'}
 
 
+@pytest.mark.parametrize('drive_h, battery, first', [
+    (0.2, 0.09, 'r0'), (0.2, 0.11, ''), (8.0, 0.09, '')])
+def test_orders_wait_for_a_robot_whose_reserve_does_not_pay_for_making_way(
+        drive_h, battery, first):
+    site = hall()
+    plan = planned(site, [battery], [site.places[site.storage[0]].node],
+                   robot=RobotConfig(battery_drive_h=drive_h))
+    assert plan.first == first
+
+
 @pytest.mark.parametrize('at, battery, takes_over', [
     ('c', 0.09, True), ('c', 0.11, False), ('e', 0.09, False), ('h', 0.09, False)])
 def test_an_emptier_robot_on_the_route_takes_the_charger_that_another_is_sent_to(

@@ -60,7 +60,7 @@ class DeadEndLimits:
         self._has_loads = not self._at.keys().isdisjoint((*site.storage, *site.stations))
         self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
         self._floors_s: Dict[Nodes, float] = {}
-        self._emptiest = ''  # the robot for whose battery a dense site holds back all orders
+        self._emptiest = ''  # the robot for whose battery all orders are held back
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
@@ -79,8 +79,6 @@ class DeadEndLimits:
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
         self._emptiest = charges_first
-        if self._emptiest:
-            self._floors_s[_WHOLE_SITE] = inf
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:
         """Count an order that gets a robot."""
@@ -95,10 +93,12 @@ class DeadEndLimits:
     @property
     def is_any_full(self) -> bool:
         """Return whether any order could be held back."""
-        return bool(self._floors_s)
+        return bool(self._floors_s or self._emptiest)
 
     def floor_s(self, lane: Lane) -> float:
         """Return the urgency that an order has to exceed to begin now [s]."""
+        if self._emptiest:
+            return inf
         return max((self._floors_s.get(one, -inf) for one in lane.dead_ends), default=-inf)
 
     def why_not(self, order: OrderRecord, lane: Lane, urgency_s: float) -> str:

@@ -88,14 +88,21 @@ def plan_charging(forecast: Forecast, robots: Sequence[str], targets: Mapping[st
     plan = kind(forecast, targets, topping_up, plugins).plan(
         robots, low_below(forecast.view.config, needed), wanted, may_top_up)
     view = forecast.view
-    # On a dense site any trip can move any robot, and the charger's route is the order's too.
-    if view.is_dense and not (forecast.health.failed or view.state.pauses.areas):
+    if not (forecast.health.failed or view.state.pauses.areas):
         plan.first = min((
             name for name in sorted({*plan.busy, *plan.waiting})
-            if view.node(name) not in forecast.charger_at and 0.0 < view.battery(name) < min(
-                view.config.charge_below, _MAKING_WAY_TWICE * forecast.making_way(name))),
+            if view.node(name) not in forecast.charger_at
+            and 0.0 < view.battery(name) < _first_below(forecast, name)),
             key=view.battery, default='')
     return plan
+
+
+def _first_below(forecast: Forecast, robot: str) -> float:
+    """Return the charge below which a robot could run empty by making way for new orders."""
+    config, cost = forecast.view.config, forecast.making_way(robot)
+    if forecast.view.is_dense:  # any trip can move any robot, and its route is the order's too
+        return float(min(config.charge_below, _MAKING_WAY_TWICE * cost))
+    return float(config.battery_reserve if cost > config.battery_reserve else 0.0)
 
 
 class _Queue:
