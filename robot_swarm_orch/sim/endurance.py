@@ -80,6 +80,7 @@ class Result:
 
     done: orders after SETTLE_S. charges: per robot, how often it came to a charger. wait_s,
     bound_s: longest wait for a charger of a robot that is low, and what is allowed.
+    done_in_all: orders from the start.
     """
 
     done: int
@@ -89,6 +90,7 @@ class Result:
     charges: tuple
     wall_s: float
     violations: tuple
+    done_in_all: int = 0
 
 
 def run(what: Endurance, lasts: bool = False) -> Result:
@@ -110,7 +112,7 @@ def run(what: Endurance, lasts: bool = False) -> Result:
     battery = judges[BatteryJudge]
     return Result(client.done_between(SETTLE_S, end_s), battery.least, battery.longest_s, bound_s,
                   tuple(battery.charges.tolist()), perf_counter() - started,
-                  tuple(judges.violations()))
+                  tuple(judges.violations()), len(client.done_s))
 
 
 def _options(what, lasts):

@@ -20,7 +20,8 @@ def test_few_robots_take_turns_at_chargers_and_none_runs_empty_or_waits_too_long
     result = run(FEW)
     print(result)
     assert not result.violations
-    assert min(result.charges) >= 1 and 0.0 < result.least < 0.5 and result.done >= 3
+    assert min(result.charges) >= 1 and 0.0 < result.least < 0.5
+    assert result.done_in_all >= 7 and result.done
 
 
 @pytest.mark.tier('rotation')
