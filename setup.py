@@ -50,7 +50,7 @@ setup(
         'build_interfaces': BuildInterfaces,
         'develop': DevelopWithInterfaces,
     },
-    python_requires='>=3.10',
+    python_requires='>=3.12',
     install_requires=to_run(),
     extras_require={'ros': ros_to_run(), 'test': ['pytest'], **extras()},
     zip_safe=False,

@@ -79,7 +79,7 @@ class Platform:
 
 
 PLATFORMS = (
-    Platform('oldest', 'jazzy', (3, 10), oldest_libraries),
+    Platform('oldest', 'jazzy', (3, 12), oldest_libraries),
     Platform('ubuntu', 'jazzy', (3, 12), None),
     Platform('newest', 'kilted', (3, 14), newest_libraries, ['test/platforms/grown_messages.py'],
              cpp_messages=True),

@@ -12,7 +12,9 @@ from typing import Optional, Sequence, Tuple
 from bootstrap.steps import run_steps, SetupError, Step
 
 Version = Tuple[int, int]
-PYTHON_VERSIONS = ((3, 12), (3, 11), (3, 13), (3, 14), (3, 10))  # by preference
+# By preference; the first is that of .python-version. ROS 2 and ONNX Runtime have no wheels for
+# 3.15, and robots with Jazzy have Ubuntu 24.04's 3.12.
+PYTHON_VERSIONS = ((3, 14), (3, 13), (3, 12))
 PYTHON_RANGE = 'Python %d.%d to %d.%d' % (*min(PYTHON_VERSIONS), *max(PYTHON_VERSIONS))
 CAN_BUILD = """
 import ensurepip, os, sys, sysconfig, venv
@@ -31,16 +33,22 @@ def able_to_build(name: str, versions: Sequence[Version] = PYTHON_VERSIONS) -> O
     return None
 
 
+def find(version: Version) -> Optional[str]:
+    """Return a Python of a version that can build, from the path or from pyenv."""
+    number = '%d.%d' % version
+    name = f'python{number}'
+    pyenv = Path(os.environ.get('PYENV_ROOT') or Path.home() / '.pyenv')
+    candidates = (name, *sorted(pyenv.glob(f'versions/{number}.*/bin/{name}')))
+    return next(filter(None, (able_to_build(str(one), [version]) for one in candidates)), None)
+
+
 def find_or_install(version: Version, folder: Path) -> str:
     """Return a Python from the path or from pyenv; else install conda-forge's below `folder`."""
     number = '%d.%d' % version
     name = f'python{number}'
-    pyenv = Path(os.environ.get('PYENV_ROOT') or Path.home() / '.pyenv')
     installed = folder / name / 'bin' / name
-    for candidate in (name, *sorted(pyenv.glob(f'versions/{number}.*/bin/{name}')), installed):
-        path = able_to_build(str(candidate), [version])
-        if path:
-            return path
+    if path := find(version) or able_to_build(str(installed), [version]):
+        return path
     if not shutil.which('micromamba'):
         raise SetupError(f'Python {number} with venv and headers was not found on the path or in '
                          'pyenv: install it, or install micromamba, which can download it')

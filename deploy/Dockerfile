@@ -7,8 +7,8 @@
 #   docker build -f deploy/Dockerfile -t robot_swarm_orch:0.5.0 .
 #
 # Tags can move. For a reproducible build, pin the digest:
-#   --build-arg PYTHON=python:3.12-slim-bookworm@sha256:...
-ARG PYTHON=python:3.12-slim-bookworm
+#   --build-arg PYTHON=python:3.14-slim-trixie@sha256:...
+ARG PYTHON=python:3.14-slim-trixie
 
 FROM ${PYTHON} AS build
 RUN apt-get update \

@@ -70,14 +70,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ['3.10', '3.11', '3.12', '3.13', '3.14']
+        python: ['3.12', '3.13', '3.14']
         distro: [jazzy]
         include:
           - python: '3.13'
             distro: kilted
     env:
       SWARM_ROS_DISTRO: ${{ matrix.distro }}
-      SWARM_PYTHON: python${{ matrix.python }}  # ./swarm would prefer the system's
+      SWARM_PYTHON: python${{ matrix.python }}  # ./swarm would prefer the newest
     steps:
       - uses: actions/checkout@v4
         with:
@@ -85,6 +85,9 @@ jobs:
       - uses: actions/setup-python@v5
         with:
           python-version: ${{ matrix.python }}
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run test
 
@@ -97,7 +100,7 @@ jobs:
       matrix:
         include:
           - platform: oldest
-            python: '3.10'
+            python: '3.12'
           - platform: ubuntu
             python: '3.12'
           - platform: newest

@@ -16,7 +16,7 @@ from sphinx.application import Sphinx
 from sphinx.config import Config
 from sphinx.util.docutils import SphinxDirective
 
-MERMAID_VERSION = '11.17.2'
+MERMAID_VERSION = '12.4.0'
 SCRIPT = 'mermaid.tiny.js'
 INSTALLED = (Path(__file__).resolve().parents[2]
              / '.swarm/mermaid/node_modules/@mermaid-js/tiny/dist' / SCRIPT)

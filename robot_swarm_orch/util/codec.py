@@ -12,18 +12,11 @@ and fields are only ever appended, each with a default, so that old bytes stay r
 from dataclasses import dataclass, fields, is_dataclass
 from enum import IntEnum
 from operator import attrgetter
-from typing import Any, Callable, Dict, List, Tuple, TYPE_CHECKING, TypeVar
+from typing import Any, Callable, dataclass_transform, Dict, List, Tuple, TypeVar
 
 import msgpack
 
 from robot_swarm_orch.errors import WireError
-
-if TYPE_CHECKING:
-    from typing_extensions import dataclass_transform
-else:
-    def dataclass_transform(**_):
-        """Do nothing; Python 3.10 lacks this hint for type checkers."""
-        return lambda decorator: decorator
 
 _Class = TypeVar('_Class', bound=type)
 _MAX_BYTES = 64 * 1024 * 1024

@@ -81,13 +81,13 @@ def debian_root():
     """Return a minimal Debian with Python and systemd; made once, and kept in `.swarm/`."""
     if os.geteuid() != 0 or shutil.which('debootstrap') is None:
         pytest.skip('a base system needs root and debootstrap: .ci/deploy --slow')
-    root = ROOT / '.swarm' / 'debian-root'
+    root = ROOT / '.swarm' / 'debian-13-root'
     if not root.exists():
         partial = root.with_suffix('.partial')
         shutil.rmtree(partial, ignore_errors=True)
         subprocess.run(
             ['debootstrap', '--variant=minbase', '--include=ca-certificates,dbus,python3,'
-             'python3-dev,python3-venv,python-is-python3,systemd,systemd-sysv', 'bookworm',
+             'python3-dev,python3-venv,python-is-python3,systemd,systemd-sysv', 'trixie',
              partial], check=True, env={'PATH': '/usr/sbin:/usr/bin:/sbin:/bin'})
         partial.rename(root)
     return root

@@ -27,7 +27,7 @@ ENVIRONMENT = {'PATH': '/usr/sbin:/usr/bin:/sbin:/bin', 'HOME': '/root'}
 PORTS = {'coordinator': 9400, 'robot': 9401, 'gateway': 9402}
 ROS = """\
 export AMENT_PREFIX_PATH=/opt/ros/jazzy
-export PYTHONPATH=/opt/ros/jazzy/lib/python3.11/site-packages
+export PYTHONPATH=/opt/ros/jazzy/lib/python3.13/site-packages
 export LD_LIBRARY_PATH=/opt/ros/jazzy/lib
 for folder in "$PYTHONPATH"/ros_*.libs; do LD_LIBRARY_PATH+=:$folder; done
 export PATH=$PATH:/opt/ros/jazzy/bin
@@ -78,8 +78,8 @@ def machine(debian_root, wheel, tmp_path_factory):
     """Return a machine with the package installed and all three units enabled."""
     if shutil.which('systemd-nspawn') is None:
         pytest.skip('systemd-nspawn is not installed: .ci/deploy --slow')
-    if sys.version_info[:2] != (3, 11) or not (Path(sys.prefix) / 'lib/librcl.so').exists():
-        pytest.skip("the container needs ROS as wheels for Debian 12's Python 3.11")
+    if sys.version_info[:2] != (3, 13) or not (Path(sys.prefix) / 'lib/librcl.so').exists():
+        pytest.skip("the container needs ROS as wheels for Debian 13's Python 3.13")
     root = tmp_path_factory.mktemp('machine') / 'swarm-test'
     subprocess.run(['cp', '--archive', debian_root, root], check=True)
     subprocess.run([sys.executable, ROOT / 'deploy/debian/build_package.py', wheel, '--out',

@@ -30,11 +30,11 @@ ROSDEP_KEYS = {
 # Used where they exist: mcap, numba, onnxruntime, shtab and what the gateway is made of
 # come from pip, as do paho and pymodbus for doors and bought robots; pypibt and pyrvo run in a
 # Python of their own as peers of a benchmark, the rest only with a robot that uses them.
-# pyvrp is the peer of one benchmark, and only type checkers import typing_extensions.
+# pyvrp is the peer of one benchmark.
 OPTIONAL = {'action_msgs', 'aio_pika', 'asyncua', 'authlib', 'bond', 'cryptography', 'fastapi',
             'httptools', 'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnx',
             'onnxruntime', 'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt',
-            'pyrvo', 'pyvrp', 'ray', 'rosbags', 'shtab', 'starlette', 'typing_extensions',
+            'pyrvo', 'pyvrp', 'ray', 'rosbags', 'shtab', 'starlette',
             'uvicorn', 'websockets', 'xacro', 'zstandard'}
 # How files that programs read are parsed, by the end of their names.
 PARSERS = {'.xml': ElementTree.parse, '.json': lambda path: json.loads(path.read_text()),

@@ -55,7 +55,7 @@ def distro():
     pytest.skip('not the environment of ./swarm')
 
 
-@pytest.mark.parametrize('python', ['3.10', '3.11', '3.12', '3.13', '3.14'])
+@pytest.mark.parametrize('python', ['3.12', '3.13', '3.14'])
 @pytest.mark.parametrize('sets', [('build',), ('build', 'demo')], ids='+'.join)
 def test_sets_that_are_installed_without_the_resolver_lack_no_dependency(
         packages, distro, sets, python):

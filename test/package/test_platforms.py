@@ -49,6 +49,11 @@ def test_the_workflow_runs_the_suite_with_each_supported_python(platforms):
     assert 'matrix.python' in job['env']['SWARM_PYTHON']
 
 
+def test_the_preferred_python_is_the_one_that_version_managers_choose(platforms):
+    preferred = import_module('bootstrap.pythons').PYTHON_VERSIONS[0]
+    assert (ROOT / '.python-version').read_text() == '%d.%d\n' % preferred
+
+
 def test_each_distribution_and_the_oldest_and_newest_python_have_a_platform(platforms):
     assert {f'ros-{one.distro}.txt' for one in platforms.PLATFORMS} == {
         path.name for path in (ROOT / 'requirements').glob('ros-*.txt')}

@@ -33,7 +33,7 @@
   message: .ci/deploy --slow
   why: Building the image and booting the units take many minutes; .ci/run --full installs the tools.
 - tests: test/deploy/test_units_booted.py*
-  message: Debian 12's Python 3.11
+  message: Debian 13's Python 3.13
   why: The container runs the wheels of the checkout, which may use another Python.
 - tests: '*'
   message: the service user cannot read this checkout or Python

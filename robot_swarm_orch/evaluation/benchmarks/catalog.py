@@ -9,16 +9,9 @@ without `option` are not on the command line.
 
 from dataclasses import dataclass, field, MISSING
 from typing import (
-    Annotated, Any, Callable, Dict, Optional, Sequence, Tuple, TYPE_CHECKING, TypeVar)
+    Annotated, Any, Callable, dataclass_transform, Dict, Optional, Sequence, Tuple, TypeVar)
 
 from robot_swarm_orch.domain.ordinary_day import ORDINARY_DAY_HELP
-
-if TYPE_CHECKING:
-    from typing_extensions import dataclass_transform
-else:
-    def dataclass_transform(**_):
-        """Do nothing; `typing` has this from Python 3.11 on."""
-        return lambda decorator: decorator
 
 Count = Annotated[int, 'count']
 Whole = Annotated[int, 'whole']

@@ -148,8 +148,7 @@ class Shield:
         except asyncio.CancelledError:
             if not self.closing or task not in self._waiting:
                 raise
-            if hasattr(task, 'uncancel'):  # from Python 3.11 on
-                task.uncancel()
+            task.uncancel()
             await self._door(scope, receive, send)
         finally:
             self._waiting.discard(task)
