@@ -5,7 +5,7 @@
 from dataclasses import replace
 from math import inf, pi
 
-from drive_rig import CONFIG, Drive
+from drive_rig import CONFIG, Drive, SlippingBase
 from edge_rig import corner_site, line_site, SimulatedBase
 from hypothesis import given, strategies as st
 import pytest
@@ -61,6 +61,18 @@ def test_a_standing_robot_that_waits_does_not_tremble():
     for _ in range(20):
         drive.tick()
     assert abs(drive.base.w) < 0.005 and abs(drive.base.yaw) < 0.004
+
+
+@pytest.mark.parametrize('short_m', [0.0, 0.02])
+def test_a_waiting_robot_does_not_chase_the_noise_of_its_pose(short_m):
+    drive = Drive(line_site(4), range(4), held=[0, 1], start=(2.0 - short_m, 0.0, 0.0),
+                  base=SlippingBase, noise_m=0.008, noise_rad=0.01)
+    rates = []
+    for _ in range(200):
+        drive.tick()
+        rates.append(drive.base.w)
+    assert any(rates[:20]) and not any(rates[100:])
+    assert abs(drive.base.yaw) < 0.03
 
 
 def test_a_waiting_robot_already_faces_the_edge_that_it_waits_for():

@@ -61,6 +61,8 @@ _TURN_WITHIN_M = 0.02
 _ASTRAY_MPS = 0.3
 # Of a small heading error, this share is turned away in one period.
 _DAMPING = 0.7
+# A waiting robot that has faced its way for this long stops correcting its heading [s].
+_ALIGN_S = 2.0
 # Odometry is never carried forward by more than this [s]; older odometry stops the robot anyway.
 _REACH_S = 1.0
 # A base whose speed is this many periods of acceleration off does not follow: go on from there.
@@ -265,6 +267,8 @@ def next_velocity(room: float, velocity: float, limit: float, slow_down: float,
 class Follower:
     """The motion driver for a base that takes velocity commands (`seams.MotionDriver`)."""
 
+    _aligned_s = 0.0  # for how long it has waited, facing its way; recordings of 0.4.0 lack it
+
     def __init__(self, config: RobotConfig, reckoner: Reckoner):
         """Follow by the limits in `config`; the reckoner knows what was commanded."""
         self.reckoner = reckoner
@@ -288,6 +292,7 @@ class Follower:
 
     def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:
         """Return the velocity to command now, for the state in which it will act."""
+        aligned_s, self._aligned_s = self._aligned_s, 0.0
         if base.ahead is None:
             if base.final_yaw_rad is not None:
                 return self._turn_to(body, base.final_yaw_rad)
@@ -301,6 +306,9 @@ class Follower:
         spot = (Spot(0.0, edge.left_m(pose.x_m, pose.y_m), edge.yaw_rad, 0.0)
                 if ends or base.corner is None else base.spot(pose.x_m, pose.y_m))
         error = wrap_rad(spot.yaw_rad - pose.yaw_rad)
+        if not self.reckoner.commanded.speed_mps and (
+                abs(error) < min(BEND_RAD, steer_room_rad(base, state))):
+            self._aligned_s = aligned_s + self.config.tick_s
         if ends:
             speed = (self._next_speed(motion.speed_mps, SLOW_MPS, room, base.slack_m)
                      if self.reckoner.commanded.speed_mps > 0.0 else 0.0)
@@ -339,6 +347,8 @@ class Follower:
 
     def _command(self, speed, rate):
         """Return a velocity whose yaw rate the base can reach within the period."""
+        if self._aligned_s > _ALIGN_S:
+            rate = 0.0  # or it would chase the noise of its pose, with its motors running
         before, most = self.reckoner.commanded.yaw_rate_radps, self.config.yaw_rate_radps
         if abs(rate - before) > self._yaw_step:
             rate = before + (self._yaw_step if rate > before else -self._yaw_step)
