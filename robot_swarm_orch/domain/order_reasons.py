@@ -229,8 +229,8 @@ class OrderReason(Bar):
     PLUGIN_DECLINED = Need(NOBODY, INFO, 'the allocator plugin {plugin:s} gave it no robot')
     SITE_CROWDED = Need(NOBODY, INFO, 'the site has room for only one robot to drive at a time; '
                         'order {order:s} goes first')
-    CHARGING_FIRST = Need(NOBODY, INFO, 'the site is so crowded that orders wait until {robot:s} '
-                          'has reached a charger: its battery is at {percent:.0f} %')
+    CHARGING_FIRST = Need(NOBODY, INFO, 'orders wait until {robot:s} has reached a charger: '
+                          'its battery is at {percent:.0f} %')
     DEAD_END_BUSY = Need(NOBODY, INFO, '{place} is in a dead end that serves one robot at a time; '
                          'order {order:s} goes first')
     BUSY_IS_SOONER = Need(NOBODY, INFO, '{robot:s} will get there sooner than an idle robot, '

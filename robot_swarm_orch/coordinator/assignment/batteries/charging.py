@@ -373,7 +373,7 @@ class _Round:
         start, node = view.node(holder), view.node(robot)
         return (start not in (goal, -1) and view.battery(robot) < view.battery(holder)
                 and view.way_s(robot, node, goal) < view.way_s(holder, start, goal)
-                and node in view.routes(holder).route(start, goal))
+                and node in self._forecast.route_to(holder, charger))
 
     def _yields_return(self, holder: str, robot: str, is_endangered: bool) -> bool:
         """Return whether a robot that has made way leaves its charger to a much emptier one."""

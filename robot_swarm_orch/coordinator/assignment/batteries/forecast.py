@@ -19,7 +19,7 @@ UNMEASURED = 3.0
 
 _CHARGE_SPEED = 4.0  # until it is measured, charging is assumed so much faster than draining
 _QUEUE_PERIOD_S = 1.0
-_AREAS_FRESH_S = 5.0  # for so long, a route to a charger is not searched again
+_ROUTES_FRESH_S = 5.0  # for so long, a route to a charger is not searched again
 _FADING = 0.9        # share of the worst overrun that is still expected after one more trip
 _NEW_CHANGE = 0.5    # weight of the latest change of robots at a charger
 _CHANGE_MAX_S = 60.0
@@ -45,8 +45,8 @@ class Forecast:
         self.charger_at = {node: name for name, node in self.node_at.items()}
         self._limited = [area for area in view.site.areas
                          if area.robots_max and area.name not in view.site.deep_lanes]
-        self._areas: Dict[Tuple[str, int, str], Set[str]] = {}
-        self._areas_due_s = -inf
+        self._routes: Dict[Tuple[str, int, str], List[int]] = {}
+        self._routes_due_s = -inf
         self._to_charger: Dict[str, float] = {}
         self._chargers_of: Dict[str, Sequence[str]] = {}
         self._queue_s = 0.0
@@ -186,14 +186,17 @@ class Forecast:
         """Return the names of the limited areas on a robot's route to a charger."""
         if not self._limited:
             return set()
-        if self.view.now_s >= self._areas_due_s:
-            self._areas, self._areas_due_s = {}, self.view.now_s + _AREAS_FRESH_S
-        node = self.view.node(robot)
-        if (robot, node, charger) not in self._areas:
-            route = self.view.routes(robot).route(node, self.node_at[charger])
-            self._areas[robot, node, charger] = {
-                area.name for area in self._limited if not area.nodes.isdisjoint(route)}
-        return self._areas[robot, node, charger]
+        route = self.route_to(robot, charger)
+        return {area.name for area in self._limited if not area.nodes.isdisjoint(route)}
+
+    def route_to(self, robot: str, charger: str) -> List[int]:
+        """Return the nodes of a robot's route to a charger, as it was a few seconds ago."""
+        if self.view.now_s >= self._routes_due_s:
+            self._routes, self._routes_due_s = {}, self.view.now_s + _ROUTES_FRESH_S
+        key = robot, self.view.node(robot), charger
+        if key not in self._routes:
+            self._routes[key] = self.view.routes(robot).route(key[1], self.node_at[charger])
+        return self._routes[key]
 
     def _trip(self, robot: str, by_way_of: Sequence[int]) -> float:
         """Return what a robot needs to visit some nodes and then reach a charger."""
