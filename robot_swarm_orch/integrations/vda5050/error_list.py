@@ -22,6 +22,8 @@ def error_entry(version: str, kind: str, text: str, about: Optional[Document] = 
     rule = ERRORS.get(kind, ErrorRule(kind))
     references = [{'referenceKey': key, 'referenceValue': str(value)[:_REFERENCE_MAX]}
                   for key, value in (about or {}).items() if key in rule.references]
+    if rule.until is Until.CAUSE_ENDS:  # without one, masters take it for their order's rejection
+        references.append({'referenceKey': 'topic', 'referenceValue': 'state'})
     return {'errorType': own_type or (kind if version == '3.0' else rule.type_2),
             'errorLevel': rule.level_3 if version == '3.0' else 'WARNING',
             'errorDescription': text[:_TEXT_MAX], 'errorReferences': references}
