@@ -81,7 +81,8 @@ def _frames_and_walls(floor: Floor) -> Tuple[np.ndarray, np.ndarray]:
     _, labels, boxes, _ = cv2.connectedComponentsWithStats((~floor.free).view(np.uint8))
     is_small = boxes[:, 2:4].max(axis=1) * floor.resolution_m <= _DEPTH_MAX_M
     # Thickened, so that no line slips between two pixels of a diagonal wall.
-    walls = cv2.dilate((~is_small[labels] & ~floor.free).view(np.uint8), np.ones((2, 2), 'u1')) > 0
+    is_wall = ~is_small.take(np.asarray(labels, dtype=int)) & ~floor.free
+    walls = cv2.dilate(is_wall.view(np.uint8), np.ones((2, 2), 'u1')) > 0
     if floor.occupied is not None:  # specks of unknown floor are no legs
         is_small &= np.bincount(labels[floor.occupied], minlength=len(boxes)) > 0
     legs, frames = [], []

@@ -85,8 +85,9 @@ class Program:
             await server.register_namespace(f'urn:other:{number}')
         index = await server.register_namespace(NAMESPACE)
         for name, (kind, value) in VARIABLES.items():
-            self._nodes[name] = await server.nodes.objects.add_variable(
-                f'ns={index};{node(name)}', f'{index}:{name}', value, ua.VariantType[kind])
+            self._nodes[name] = await server.nodes.objects.add_variable_with_id(
+                ua.NodeId.from_string(f'ns={index};{node(name)}'), ua.QualifiedName(name, index),
+                ua.Variant(value, ua.VariantType[kind]))
             await self._nodes[name].set_writable(name in WRITABLE)
         self._watch(server.iserver.attribute_service)
         await server.start()
@@ -135,7 +136,7 @@ class Program:
 
     async def enter(self, state):
         await self._server.nodes.server_state.write_value(
-            ua.Variant(int(ua.ServerState[state]), ua.VariantType.Int32))
+            int(ua.ServerState[state]), ua.VariantType.Int32)
 
     async def writes(self):
         return self._writes

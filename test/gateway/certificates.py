@@ -22,6 +22,11 @@ def certificate(folder, name, issuer=None):
             .add_extension(x509.BasicConstraints(issuer is None, None), critical=True)
             .add_extension(x509.SubjectAlternativeName(
                 [x509.IPAddress(ip_address('127.0.0.1'))]), critical=False)
+            # Python's strict verification asks for these three.
+            .add_extension(x509.KeyUsage(True, *[False] * 4, issuer is None, *[False] * 3), True)
+            .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), False)
+            .add_extension(
+                x509.AuthorityKeyIdentifier.from_issuer_public_key(signing.public_key()), False)
             .sign(signing, hashes.SHA256()))
     paths = folder / f'{name}.pem', folder / f'{name}.key'
     paths[0].write_bytes(made.public_bytes(serialization.Encoding.PEM))

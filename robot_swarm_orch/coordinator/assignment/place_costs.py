@@ -91,7 +91,7 @@ class PlaceCosts:
         for robot in types.values():
             low = index.in_reach(robot, index.is_slot)
             if np.count_nonzero(low) < np.count_nonzero(index.is_slot):
-                left = np.count_nonzero(low & ~index.is_full)
+                left = int(np.count_nonzero(low & ~index.is_full))
                 costs_s += (LOW_S + LAST_LOW_S / max(1, left)) * low.compress(mask)
         return costs_s
 

@@ -81,7 +81,7 @@ class CoverMonitor:
         has_echo, before_m = np.zeros(_BINS, bool), self._echo_m.copy()
         has_echo[bins[is_echo]], self._echo_m[bins[is_echo]] = True, ranges[is_echo]
         is_near = self._echo_m < _RELIABLE * range_m
-        share = np.count_nonzero(is_silent) / max(1, np.count_nonzero(is_silent | is_echo))
+        share = np.count_nonzero(is_silent) / (np.count_nonzero(is_silent | is_echo) or 1)
         self._advance(has_echo, is_near, bool(share < _SPARSE), passed_s, motion)
         is_covered, self.fault = np.zeros(_BINS, bool), None
         beam_deg = degrees(abs(angles_rad[-1] - angles_rad[0])) / max(1, len(ranges) - 1)

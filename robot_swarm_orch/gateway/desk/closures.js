@@ -54,7 +54,7 @@ export class Closures {
   }
 
   /** Who did something, when and why; '' if that is not known.
-   * @param {keyof UNDONE_BY} action @param {string} target an area, node or robot, '' for the fleet */
+   * @param {keyof typeof UNDONE_BY} action @param {string} target an area, node or robot, '' for the fleet */
   origin(action, target) {
     const last = this.records.find((one) => (one.target === target || one.nodes.includes(target))
       && [action, UNDONE_BY[action]].includes(one.action));

@@ -50,7 +50,7 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
         'lanes are generated for one level without free zones: add lifts and zones afterwards')
     before, draft = Draft(site, ()), Draft(site, places)
     need(bool(draft.places), 'lanes are generated between places: add some first')
-    area_m2 = np.count_nonzero(floor.free) * floor.resolution_m ** 2
+    area_m2 = int(np.count_nonzero(floor.free)) * floor.resolution_m ** 2
     need(area_m2 <= AREA_MAX_M2, f'the map has {area_m2:,.0f} m2 of free floor, and '
          f'the limit is {AREA_MAX_M2:,}: check its resolution, or crop it')
     progress('measuring the floor')

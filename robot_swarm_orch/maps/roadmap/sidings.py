@@ -55,8 +55,9 @@ def _on_two_way_lanes(network: Network) -> List[np.ndarray]:
     """Return points on the new two-way lanes, about a gap apart."""
     ends = [network.points[list(pair)] for pair, lane in network.lanes.items()
             if lane.is_two_way and lane.row is None]
-    return [point for a, b in ends
-            for point in np.linspace(a, b, int(lengths(b - a) / network.space.gap_m) + 1)]
+    rows: List[np.ndarray] = [np.linspace(a, b, int(lengths(b - a) / network.space.gap_m) + 1)
+                              for a, b in ends]
+    return [point for row in rows for point in row]
 
 
 def _can_stand(network: Network) -> np.ndarray:

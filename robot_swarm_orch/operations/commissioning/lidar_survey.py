@@ -164,7 +164,7 @@ class Survey:
             ranges = self._scans[other].ranges_m
             is_visible = (np.hypot(x, y) < 1.05 * ranges) & (ranges > 2.0 * self._footprint_m)
             faced = np.rint(self._sign * np.degrees(np.arctan2(y, x)))[is_visible] % 360
-            misses += np.isin(inner, faced).sum() >= min(10.0, 0.5 * len(inner))
+            misses += bool(np.isin(inner, faced).sum() >= min(10.0, 0.5 * len(inner)))
         return bool(misses >= 5)
 
     def cuts_off_a_surface(self, sector: np.ndarray) -> bool:

@@ -80,7 +80,8 @@ class Lift(DoorDrive):
         way = self.stops[self.to] - self.stops[self.at]
         inside = self._away_m(bodies) < self.in_it_m
         self.at, self.ridden = self.to, 0.0
-        return [(index, *way.tolist()) for index in np.flatnonzero(inside).tolist()]
+        x_m, y_m = way.tolist()
+        return [(index, x_m, y_m) for index in np.flatnonzero(inside).tolist()]
 
     def _away_m(self, bodies: np.ndarray) -> np.ndarray:
         return np.hypot(*(bodies - self.stops[self.at]).T)

@@ -7,7 +7,7 @@ from itertools import groupby
 from math import ceil
 from os import PathLike
 from textwrap import fill
-from typing import Dict, Iterable, List, Sequence, Set, Tuple, TYPE_CHECKING, Union
+from typing import Any, Dict, Iterable, List, Sequence, Set, Tuple, TYPE_CHECKING, Union
 import warnings
 
 import numpy as np
@@ -35,7 +35,8 @@ _WIDTH_IN, _SITE_IN, _ROW_IN = 12.0, 5.5, 0.2
 _LABELS_MAX = 24  # of more robots or events, not all are named
 _PLACE_LABELS_MAX = 40
 _JUMP_MPS = 6.0  # faster than any robot: a ride in a lift
-_BESIDE = {'loc': 'upper left', 'bbox_to_anchor': (1.005, 1.0), 'fontsize': 8, 'frameon': False}
+_BESIDE: Dict[str, Any] = {
+    'loc': 'upper left', 'bbox_to_anchor': (1.005, 1.0), 'fontsize': 8, 'frameon': False}
 
 
 def draw_result(result: Result, path: Union[str, PathLike]) -> None:

@@ -72,7 +72,7 @@ class EncounterLog(Observer):
         gaps_m = np.abs(at - (world.x + 1j * world.y)) - world.radii_m
         # The circle around a polygon gives a lower bound, so most robots need no exact test.
         for index in np.flatnonzero(gaps_m - person.radius_m <= max(self._gap_m, _EXACT_M)):
-            gaps_m[index] = distance_to_body_m(world, index, at)
+            gaps_m[index] = distance_to_body_m(world, int(index), at)
         return gaps_m - person.radius_m
 
     def _follow_camera(self, name: str) -> None:

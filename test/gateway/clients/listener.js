@@ -4,9 +4,11 @@
 
 import { EventSource } from 'eventsource';
 
+const page = setInterval(() => {}, 60_000);  // Node.js would end while it waits to reconnect
 const source = new EventSource(process.argv[2]);
 source.addEventListener('refused', () => console.log('refused'));
 source.addEventListener('order', (event) => {
   console.log(JSON.parse(event.data).order_id);
   source.close();
+  clearInterval(page);
 });

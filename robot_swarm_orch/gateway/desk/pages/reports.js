@@ -116,7 +116,7 @@ function tableBy(group, tool) {
     : (group === 'kind' && KINDS[name]) || name || 'Within storage');
   return new Table({
     caption: 'rows', key: label, empty: 'There is no data for this period.', tools: [tool], columns: [
-      { title: GROUPS[/** @type {keyof GROUPS} */ (group)], value: (row) => row.name ?? Date.parse(row.since),
+      { title: GROUPS[/** @type {keyof typeof GROUPS} */ (group)], value: (row) => row.name ?? Date.parse(row.since),
         cell: label, text: label },
       ...(group === 'robot' ? OF_ROBOTS : OF_ORDERS).map(([title, name, written, isMinor]) => ({
         title, isMinor, isNumber: true, text: () => '', value: (/** @type {Row} */ row) => row.figures[name],

@@ -10,7 +10,7 @@ from urllib.parse import quote, urlsplit
 import aio_pika
 from aio_pika.abc import AbstractConnection, AbstractExchange, AbstractIncomingMessage
 from aio_pika.exceptions import (
-    AMQPError, AuthenticationError, ChannelNotFoundEntity, DeliveryError,
+    AMQPError, AuthenticationError, ChannelNotFoundEntity, DeliveryError, InvalidFrameError,
     ProbableAuthenticationError, PublishError)
 from pamqp.exceptions import AMQPInternalError, PAMQPException
 from robot_swarm_orch.gateway.supervision import clean_up
@@ -102,7 +102,8 @@ class AmqpSink:
             return await aio_pika.connect(self._server)
         except (AuthenticationError, ProbableAuthenticationError) as error:
             raise OSError('the broker rejects the login; check user and password') from error
-        except AMQPInternalError as error:  # the broker answers Connection.Open with Close
+        except (AMQPInternalError, InvalidFrameError) as error:
+            # The broker answers Connection.Open with Close; the error depends on aiormq's version.
             raise OSError('the broker denies access to the virtual host '
                           f"{self._receiver.virtual_host}; check virtual_host and the user's "
                           'permissions') from error

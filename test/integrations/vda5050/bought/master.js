@@ -23,7 +23,7 @@ async function main() {
   await new Promise((known) => master.trackAgvs((id, state) => {
     if (id.serialNumber === serialNumber && state === 'ONLINE') known();
   }));
-  await master.initiateInstantActions(agv, { instantActions: [
+  await master.initiateInstantActions(agv, { actions: [
     { actionId: 'look', actionType: 'stateRequest', blockingType: 'NONE', actionParameters: [] },
   ] }, { onActionStateChanged: () => {}, onActionError: (error) => say('no state', error) });
   await isPlaced;

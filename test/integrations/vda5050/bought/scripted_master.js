@@ -19,7 +19,7 @@ const commands = {
       error ? error.errorType : cancelled ? 'cancelled' : active ? 'waits' : 'done', order.orderId),
   }),
   action: (actionType) => master.initiateInstantActions(agv, {
-    instantActions: [{ actionId: master.createUuid(), actionType, blockingType: 'HARD' }],
+    actions: [{ actionId: master.createUuid(), actionType, blockingType: 'HARD' }],
   }, {
     onActionStateChanged: (state) => say(state.actionStatus, actionType),
     onActionError: (error) => say(error.errorType, actionType),
