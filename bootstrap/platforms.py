@@ -48,6 +48,7 @@ def oldest_libraries() -> List[str]:
     """Return the stated minimum of each package."""
     others = {'cryptography': '',  # Authlib needs a newer one; `ubuntu` has the minimum
               'pyopenssl': '',  # each version needs the cryptography of its time
+              'matplotlib': '==3.7.3',  # the oldest with a wheel for Python 3.12
               'xacro': '==2.1.0',  # the oldest of PyPI
               'opencv-python-headless': '==4.6.0.66'}  # with the number of the build
     pins = [one.name + others.get(one.name, f'=={one.minimum}') for one in _PACKAGES]

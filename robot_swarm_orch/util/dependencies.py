@@ -71,7 +71,7 @@ DEPENDENCIES = (
     Dependency('numba', 'numba', '0.60', 'planner'),
     Dependency('ray', 'ray', '2.9', 'ray'),
     Dependency('mujoco', 'mujoco', '3.1', 'training'),
-    Dependency('onnx', 'onnx', '1.15', 'camera training'),
+    Dependency('onnx', 'onnx', '1.16', 'camera training'),
     Dependency('torch', 'torch', '2.1', 'training'),
 )
 

@@ -85,16 +85,16 @@ def test_a_token_with_200_groups_opens_a_websocket_and_stops_the_fleet(start):
     groups = [str(UUID(int=number)) for number in range(200)]
     rig = start(role_claim='groups', role_names=[f'{groups[-1]}=operator'])
     long = token(rig, groups=groups, other_claims='x' * 1000)
-    assert rig.call('POST', '/emergency-stop', token=long,
-                    headers={'Cookie': 'other=' + 'x' * 8000}).status_code == 200
-    assert 'leave out claims' in me(rig, groups=groups * 2)
-    served = Served(rig)
+    served = Served(rig)  # first, since it cannot end what a call leaves in the rig's loop
     try:
         with connect(f'ws://127.0.0.1:{served.server.port}/ws', proxy=None, open_timeout=60,
                      subprotocols=['swarm.v1', f'bearer.{long}']) as socket:
             assert socket.subprotocol == 'swarm.v1'
     finally:
         served.stop()
+    assert rig.call('POST', '/emergency-stop', token=long,
+                    headers={'Cookie': 'other=' + 'x' * 8000}).status_code == 200
+    assert 'leave out claims' in me(rig, groups=groups * 2)
 
 
 @pytest.mark.parametrize('overage', [

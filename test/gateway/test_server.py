@@ -116,7 +116,7 @@ def test_with_mutual_tls_a_client_without_a_certificate_hears_nothing(rig, tmp_p
                 one.sendall(b'GET /health/live HTTP/1.1\r\n' + HOST
                             + b'Connection: close\r\n\r\n')
                 return read_all(one)
-        except ssl.SSLError:
+        except (ssl.SSLError, ConnectionError):
             return b''
     try:
         assert ask(client, client_key).startswith(b'HTTP/1.1 200 ')

@@ -370,7 +370,7 @@ def test_a_bad_instant_action_does_not_keep_the_next_one_from_running(first, err
 def test_a_charge_that_is_not_measured_is_a_warning_which_the_fleet_understands(version, error):
     robot = robot_of(version)
     robot.battery, words = nan, robot.address.dialect
-    assert errors_of(robot) == {error: ('WARNING', {})}
+    assert errors_of(robot) == {error: ('WARNING', {'topic': 'state'})}
     assert robot.told[words['power']][words['charge']] == 0.0
     assert str(state_of(robot.told, robot.address).battery) == 'nan'
     robot.battery = 0.4

@@ -158,7 +158,7 @@ def test_flickering_posts_and_stray_returns_do_not_stop_the_robot(check, moves):
 @pytest.mark.parametrize('away_m', [0.22, 0.245, 0.28])
 def test_a_wall_beside_the_robot_is_not_taken_as_its_body(check, moves, away_m):
     def wall(ranges, degrees, _):
-        np.minimum(ranges, away_m / np.maximum(np.sin(np.radians(degrees)), 1e-6), ranges)
+        np.minimum(ranges, away_m / np.maximum(np.sin(np.radians(degrees)), 1e-6), out=ranges)
     done = check(tour(moves, Sensor(wall)))
     assert done.code == 1 and not done.written and 'own body at' not in done.text
 
@@ -321,7 +321,7 @@ def test_legs_that_keep_passing_are_obstacles_and_no_part_of_the_robot(check, mo
 def test_a_wall_that_the_robot_follows_before_it_turns_is_not_its_body(check):
     def wall(ranges, degrees, tick):
         if tick < 50:
-            np.minimum(ranges, 0.245 / np.maximum(np.sin(np.radians(degrees)), 1e-6), ranges)
+            np.minimum(ranges, 0.245 / np.maximum(np.sin(np.radians(degrees)), 1e-6), out=ranges)
             ranges[(0.26 < ranges) & (ranges < 0.305)] = 0.26  # it bends around the robot
     done = check(tour([*2 * STRAIGHT, (0.0, 1.5, 9)], Sensor(wall)))
     assert 'own body at' not in done.text and 'laser_body_deg' not in done.written
