@@ -206,6 +206,17 @@ def test_orders_wait_for_a_robot_whose_reserve_does_not_pay_for_making_way(
     assert plan.first == first
 
 
+@pytest.mark.parametrize('at, first', [('lane', 'r1'), ('park', '')])
+def test_a_robot_that_waits_in_a_lane_counts_with_the_charge_that_it_would_arrive_with(at, first):
+    site = load_site({
+        'name': 'corridor', 'edges': [['charger', 'a'], ['a', 'lane'], ['a', 'park']],
+        'nodes': {'charger': [0, 0], 'a': [9, 0], 'lane': [12, 0], 'park': [9, 3]},
+        'places': {'charger': ['charger', 'charger'], 'park': ['parking', 'park']}})
+    plan = planned(site, [0.05, 0.11], [site.node_named('charger'), site.node_named(at)],
+                   parking=[('r0', 'charger')], robot=RobotConfig(battery_drive_h=0.1))
+    assert plan.waiting == ['r1'] and plan.first == first
+
+
 @pytest.mark.parametrize('at, battery, takes_over', [
     ('c', 0.09, True), ('c', 0.11, False), ('e', 0.09, False), ('h', 0.09, False)])
 def test_an_emptier_robot_on_the_route_takes_the_charger_that_another_is_sent_to(

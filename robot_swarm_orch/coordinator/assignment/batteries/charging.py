@@ -23,6 +23,7 @@ from robot_swarm_orch.coordinator.assignment.availability import SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.intents import Stage
+from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.types import OrderKind
 
 AT_ONCE = 4
@@ -33,6 +34,7 @@ _CONSIDERED = 24  # robots at the head of the queue for which a charger is sough
 _USUAL_LEAD, _LEAST_LEAD = 0.1, 0.02
 _CHEAP_WAIT = 0.05  # on a crowded site, a wait that uses less charge beats a further charger
 _MAKING_WAY_TWICE = 2.0  # for an order's trip, and as much again on the way to a charger
+_SMALL_FLEET = 24  # robots; few orders of a larger one pass any one robot
 _SWAPS_PER_TURN = 8.0  # a turn of topping up lasts this many times as long as a change of robots
 
 
@@ -92,16 +94,23 @@ def plan_charging(forecast: Forecast, robots: Sequence[str], targets: Mapping[st
         plan.first = min((
             name for name in sorted({*plan.busy, *plan.waiting})
             if view.node(name) not in forecast.charger_at
-            and 0.0 < view.battery(name) < _first_below(forecast, name)),
+            and 0.0 < view.battery(name) < _first_below(forecast, name, name in plan.waiting)),
             key=view.battery, default='')
     return plan
 
 
-def _first_below(forecast: Forecast, robot: str) -> float:
+def _first_below(forecast: Forecast, robot: str, is_waiting: bool) -> float:
     """Return the charge below which a robot could run empty by making way for new orders."""
-    config, cost = forecast.view.config, forecast.making_way(robot)
-    if forecast.view.is_dense:  # any trip can move any robot, and its route is the order's too
+    view, cost = forecast.view, forecast.making_way(robot)
+    site, config, robots = view.site, view.config, len(view.state.robots)
+    if view.is_dense:  # any trip can move any robot, and its route is the order's too
         return float(min(config.charge_below, _MAKING_WAY_TWICE * cost))
+    if robots > _SMALL_FLEET or _MAKING_WAY_TWICE * cost < config.battery_reserve:
+        return 0.0
+    place = site.place_at(view.node(robot))
+    is_parked = place is not None and place.kind == PlaceKind.PARKING
+    if robots > len(site.parking) + len(site.chargers) or is_waiting and not is_parked:
+        return float(min(config.charge_below, forecast.least(robot) + forecast.to_charger(robot)))
     return float(config.battery_reserve if cost > config.battery_reserve else 0.0)
 
 

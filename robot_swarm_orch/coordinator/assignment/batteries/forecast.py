@@ -106,7 +106,8 @@ class Forecast:
             return nan
         use, spare = self.view.consumption(robot), battery - self._config.battery_reserve
         if self.is_cut_off(robot):  # there is no queue to keep charge for
-            return (spare + 0.5 * self._config.battery_reserve) / use.route
+            spare += 0.5 * self._config.battery_reserve
+            return 0.0 if self.is_very_low(robot) else spare / use.route
         if not self.health.is_full(robot, battery):
             return (spare - self.queueing(robot)) / use.route
         return spare / use.route * (1.0 if use.is_measured else UNMEASURED)
