@@ -56,10 +56,12 @@ class BlockedOrders:
         for order in filter(None, map(state.live.get, state.busy())):
             self._look_at_running(order)
             yield 1
-        ready = []
+        ready, awaited = [], {entry.key for entry in self._awaited.values()}
         for order in filter(None, map(state.live.get, tuple(state.waiting))):
             if order.order_id not in backlog or self._dispatch.is_held(order):
                 self._look_at(order, self._dispatch.status_of(order).reason)
+            elif order.order_id in awaited and (why := self._why_no_place(order)):
+                self._look_at(order, why)
             else:
                 ready.append(order.order_id)
             yield 1
@@ -71,6 +73,11 @@ class BlockedOrders:
             if (entry := self._entry_of(order_id)) and order_id in state.live:
                 self.grouping.add(entry)
             yield 1
+
+    def _why_no_place(self, order: OrderRecord) -> str:
+        """Return why an order could not begin; dispatch finds that only once a robot is idle."""
+        reason = as_reason(self._dispatch.status_of(order, now=True).reason)
+        return reason if reason.code is OrderReason.NO_PLACE else ''
 
     def _look_at_ready(self, ready: List[str]) -> Iterator[int]:
         """Find the orders that no robot will take; each may block the order of another robot."""
