@@ -20,21 +20,19 @@ from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.assignment.availability import SWAP_S
+from robot_swarm_orch.coordinator.assignment.batteries.charger_queue import (
+    ChargerQueue, USUAL_LEAD)
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.batteries.order_hold import first_to_charge
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.intents import Stage
-from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.types import OrderKind
 
 AT_ONCE = 4
 """Robots that are sent to chargers in one decision, since each may need a route search."""
 
 _CONSIDERED = 24  # robots at the head of the queue for which a charger is sought
-# What a robot gains on a waiting one before it gives up its charger: usually, and at least.
-_USUAL_LEAD, _LEAST_LEAD = 0.1, 0.02
 _CHEAP_WAIT = 0.05  # on a crowded site, a wait that uses less charge beats a further charger
-_MAKING_WAY_TWICE = 2.0  # for an order's trip, and as much again on the way to a charger
-_SMALL_FLEET = 24  # robots; few orders of a larger one pass any one robot
 _SWAPS_PER_TURN = 8.0  # a turn of topping up lasts this many times as long as a change of robots
 
 
@@ -89,66 +87,8 @@ def plan_charging(forecast: Forecast, robots: Sequence[str], targets: Mapping[st
     kind = _CrowdedRound if forecast.view.is_crowded and forecast.view.may_interrupt else _Round
     plan = kind(forecast, targets, topping_up, plugins).plan(
         robots, low_below(forecast.view.config, needed), wanted, may_top_up)
-    view = forecast.view
-    if not (forecast.health.failed or view.state.pauses.areas):
-        plan.first = min((
-            name for name in sorted({*plan.busy, *plan.waiting})
-            if view.node(name) not in forecast.charger_at
-            and 0.0 < view.battery(name) < _first_below(forecast, name, name in plan.waiting)),
-            key=view.battery, default='')
+    plan.first = first_to_charge(forecast, plan.busy, plan.waiting)
     return plan
-
-
-def _first_below(forecast: Forecast, robot: str, is_waiting: bool) -> float:
-    """Return the charge below which a robot could run empty by making way for new orders."""
-    view, cost = forecast.view, forecast.making_way(robot)
-    site, config, robots = view.site, view.config, len(view.state.robots)
-    if view.is_dense:  # any trip can move any robot, and its route is the order's too
-        return float(min(config.charge_below, _MAKING_WAY_TWICE * cost))
-    if robots > _SMALL_FLEET or _MAKING_WAY_TWICE * cost < config.battery_reserve:
-        return 0.0
-    place = site.place_at(view.node(robot))
-    is_parked = place is not None and place.kind == PlaceKind.PARKING
-    if robots > len(site.parking) + len(site.chargers) or is_waiting and not is_parked:
-        return float(min(config.charge_below, forecast.least(robot) + forecast.to_charger(robot)))
-    return float(config.battery_reserve if cost > config.battery_reserve else 0.0)
-
-
-class _Queue:
-    """The `robots` that need a charger, in the order in which they would run empty."""
-
-    def __init__(self, forecast: Forecast, config: CoordinatorConfig, needy: Sequence[str],
-                 holders: Sequence[str]):
-        self._forecast, view = forecast, forecast.view
-        self._chargers = len(forecast.in_service()) if needy else 1
-        keeps = 0.5 * config.battery_reserve
-        self._lasts_s = {name: (view.battery(name) - forecast.to_charger(name) - keeps)
-                         / view.consumption(name).rest for name in needy}
-        self.robots = sorted(needy, key=lambda name: (self._lasts_s[name], name))
-        self._resting = sum(view.consumption(name).rest for name in needy) / self._chargers
-        self._turns_s = {name: forecast.turn_s(name) / self._chargers for name in needy}
-        self._wait_s = (sum(self._turns_s.values())
-                        + max(map(forecast.turn_s, holders), default=0.0))
-        self._turn_s = min((self._lasts_s[name] / (1 + place // self._chargers)
-                            for place, name in enumerate(self.robots)), default=0.0)
-
-    def is_endangered(self, robot: str) -> bool:
-        """Return whether a robot could not wait until all the others have had enough."""
-        return self._lasts_s[robot] < self._wait_s - self._turns_s[robot]
-
-    def lead(self, robot: str) -> float:
-        """
-        Return how much more than this robot another one must have to give it its charger.
-
-        A turn is short enough for all to get theirs in time, but gains more than a swap loses,
-        and takes at least as long as one.
-        """
-        forecast = self._forecast
-        swap_s = forecast.swap_s(robot)
-        loss = self._resting * swap_s + forecast.to_charger(robot)
-        affordable = (self._turn_s - swap_s) * forecast.charge_rate(robot)
-        least = max(_LEAST_LEAD, 1.2 * loss, forecast.useful_gain(robot))
-        return max(least, min(affordable, max(_USUAL_LEAD, 2.0 * loss)))
 
 
 class _Round:
@@ -170,7 +110,7 @@ class _Round:
              may_top_up: Sequence[str]) -> ChargingPlan:
         needy = self._needy(robots, low)
         self._find_free()
-        queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
+        queue = ChargerQueue(self._forecast, self._config, needy, list(self._holders.values()))
         for name in queue.robots:
             if (len(self._plan.to_charge) + len(self._plan.leaving) >= AT_ONCE
                     or len(self._plan.waiting) >= _CONSIDERED):
@@ -245,7 +185,7 @@ class _Round:
         forecast, battery = self._forecast, self._view.battery
         lead = _SWAPS_PER_TURN * forecast.swap_s(robot) * forecast.charge_rate(robot)
         return forecast.is_full(holder) or (
-            battery(holder) >= battery(robot) + max(_USUAL_LEAD, lead))
+            battery(holder) >= battery(robot) + max(USUAL_LEAD, lead))
 
     def _hold(self, robot: str, low: float) -> bool:
         """Note a robot that has a charger; return whether it can charge there."""
@@ -347,7 +287,7 @@ class _Round:
         ways_s = view.routes(robot).from_node(view.node(robot))
         return bool(ways_s[forecast.node_at[free]] > ways_s[forecast.node_at[near]] + SWAP_S)
 
-    def _make_room(self, robot: str, queue: _Queue) -> bool:
+    def _make_room(self, robot: str, queue: ChargerQueue) -> bool:
         """Have a charger vacated for a robot; return whether one is being vacated for it."""
         forecast, is_endangered = self._forecast, queue.is_endangered(robot)
         self._plan.is_urgent |= is_endangered
@@ -387,7 +327,7 @@ class _Round:
     def _yields_return(self, holder: str, robot: str, is_endangered: bool) -> bool:
         """Return whether a robot that has made way leaves its charger to a much emptier one."""
         view, intent = self._view, self._view.intent(holder)
-        if intent is None or view.battery(holder) < view.battery(robot) + _USUAL_LEAD:
+        if intent is None or view.battery(holder) < view.battery(robot) + USUAL_LEAD:
             return False
         if is_endangered:  # the charger is unused anyway, so no turn is cut short
             return intent.stage is not Stage.SETTLED and view.node(holder) != intent.node
@@ -446,7 +386,7 @@ class _CrowdedRound(_Round):
                       if name not in kept and not self._state.slots.aims_at(name)]
         needy = self._needy(sorted(robots, key=lambda name: (
             records[name].open is None, not self._own(name, low))), low)
-        queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
+        queue = ChargerQueue(self._forecast, self._config, needy, list(self._holders.values()))
         self._plan.is_urgent = any(map(queue.is_endangered, needy))
         self._plan.waiting = [name for name in queue.robots
                               if is_unsettled or not self._send(name, self._choices(name, queue))]
@@ -473,12 +413,12 @@ class _CrowdedRound(_Round):
                 return True
         return False
 
-    def _choices(self, robot: str, queue: _Queue) -> List[str]:
+    def _choices(self, robot: str, queue: ChargerQueue) -> List[str]:
         """Return where a robot may go now; it overtakes only robots that have clearly more."""
         forecast, battery = self._forecast, self._view.battery
         driving = list(filter(self._is_driving, self._holders.values()))
         if self._plan.to_charge or any(
-                battery(other) <= battery(robot) + _USUAL_LEAD for other in driving):
+                battery(other) <= battery(robot) + USUAL_LEAD for other in driving):
             return []
         if self._state.engaged and not (
                 self._state.robots[robot].order_id or forecast.is_very_low(robot)):
