@@ -11,6 +11,7 @@ from pathlib import Path
 import shutil
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 
@@ -238,6 +239,38 @@ def test_on_arm_without_ros_nothing_is_installed_and_the_way_out_is_named(
     assert 'this machine is aarch64: install ROS 2' in capsys.readouterr().err
     with pytest.raises(SystemExit, match='aarch64: build with colcon'):
         pytest.importorskip('setup_requirements').get_requires_for_build_wheel()
+
+
+@pytest.fixture
+def chosen_python(swarm, monkeypatch):
+    """Return a function that says which other Python the script would start, if any."""
+    def choose(rclpy=None, has_headers=True):
+        started = []
+        monkeypatch.setattr(swarm.os, 'environ', {})
+        monkeypatch.setattr(swarm.os, 'execv', lambda python, _: started.append(python))
+        monkeypatch.setattr(swarm, 'ros_is_sourced', lambda: rclpy is not None)
+        monkeypatch.setattr(swarm, 'has_headers', lambda: has_headers)
+        with monkeypatch.context() as machine:
+            machine.setattr(swarm.importlib.util, 'find_spec',
+                            lambda _: SimpleNamespace(origin=rclpy))
+            machine.setattr(swarm.shutil, 'which', lambda name, path: f'/usr/bin/{name}')
+            swarm.choose_python()
+        return next(iter(started), None)
+    return choose
+
+
+def test_a_sourced_ros_gets_the_python_that_it_was_built_for(swarm, chosen_python):
+    rclpy = '/opt/ros/jazzy/lib/python{}/site-packages/rclpy/__init__.py'
+    other = '3.13' if swarm.python_version() == '3.12' else '3.12'
+    assert chosen_python(rclpy.format(other)) == f'/usr/bin/python{other}'
+    assert chosen_python(rclpy.format(swarm.python_version())) is None
+
+
+def test_a_python_without_headers_is_passed_over(swarm, chosen_python, monkeypatch):
+    monkeypatch.setattr(swarm, 'PYTHON_VERSIONS', (sys.version_info[:2], (3, 0)))
+    monkeypatch.setattr(swarm, 'find', {(3, 0): '/opt/python3.0'}.get)
+    assert chosen_python() is None
+    assert chosen_python(has_headers=False) == '/opt/python3.0'
 
 
 def test_one_set_up_at_a_time(swarm, tmp_path):
