@@ -12,9 +12,9 @@ through it, including those of docking.
     not in automatic mode               standstill        waits        goes on
     paused by an operator, or no lease  as the limiter    waits        goes on
 
-A cancellation always passes. A paused action resumes when no row applies, and is canceled instead
-if the robot has been moved meanwhile. Charging moves nothing, so it is never paused; docking is
-canceled by its supervisor, which can start it again.
+A cancellation always passes. A paused action resumes when no row applies. It is canceled instead
+if the robot has been moved meanwhile, or if the agent no longer waits for it. Charging moves
+nothing, so it is never paused; docking is canceled by its supervisor, which can start it again.
 """
 
 from dataclasses import replace
@@ -32,7 +32,7 @@ _REPEAT_S = 0.5
 # A device that cannot pause never confirms. After a restart it would not know the action's id, and
 # might take PAUSE for a new action, so that is not repeated for long.
 _PAUSES_MAX = 4
-_CANCEL_WAIT_S = 10.0  # for a device to end an action whose robot was moved
+_CANCEL_WAIT_S = 10.0  # for a device to end an action that the gate has canceled
 _TURNED_RAD = 0.2  # a robot that has turned further no longer faces its place
 
 
@@ -56,7 +56,7 @@ class ActuationGate:
         self._held: Optional[Tuple[str, Pose]] = None  # an interrupted action, and where
         self._sent: Optional[LoadRequest] = None       # the gate's own last request
         self._sent_s, self._pauses = -inf, 0           # PAUSEs that it has not confirmed
-        self._canceled: Tuple[str, float] = ('', inf)  # an action whose robot was moved, and when
+        self._canceled: Tuple[str, float] = ('', inf)  # an action that must not go on, since when
 
     def update(self, conditions: Conditions) -> None:
         """Set the conditions of this tick."""
@@ -74,12 +74,12 @@ class ActuationGate:
         return action_id == canceled_id and now_s - since_s >= _CANCEL_WAIT_S
 
     def apply(self, inputs: Inputs, outputs: Outputs, is_waiting: bool,
-              is_charging: bool) -> Outputs:
+              is_charging: bool, awaited_id: str) -> Outputs:
         """
         Return an agent's outputs as they may be published.
 
         is_waiting: something in its way keeps the robot slow. is_charging: the payload device's
-        newest action is to charge.
+        newest action is to charge. awaited_id: the action that the agent wants done, or ''.
         """
         motion = outputs.motion
         if self.conditions.is_stopped or not self.conditions.is_automatic:
@@ -87,7 +87,7 @@ class ActuationGate:
         motion = self._dead_band.apply(motion, is_waiting)
         request = self._filter(inputs, outputs.load_request)
         if request is None and not is_charging:
-            request = self._pause_or_resume(inputs)
+            request = self._pause_or_resume(inputs, awaited_id)
         if motion is outputs.motion and request is outputs.load_request:
             return outputs
         return replace(outputs, motion=motion, load_request=request)
@@ -99,11 +99,11 @@ class ActuationGate:
         if not self.is_open:
             self._hold(inputs, request.action_id)
             return None
-        if self._must_cancel(inputs, request.action_id):
+        if self._must_cancel(inputs, request.action_id, is_awaited=True):
             return replace(request, action=LoadAction.CANCEL)
         return request
 
-    def _pause_or_resume(self, inputs: Inputs) -> Optional[LoadRequest]:
+    def _pause_or_resume(self, inputs: Inputs, awaited_id: str) -> Optional[LoadRequest]:
         """
         Return what the device's action has to be told, and repeat it while the state disagrees.
 
@@ -125,7 +125,8 @@ class ActuationGate:
         self._hold(inputs, action_id)
         if not self.is_open:
             return None
-        action = LoadAction.CANCEL if self._must_cancel(inputs, action_id) else LoadAction.RESUME
+        must_cancel = self._must_cancel(inputs, action_id, is_awaited=action_id == awaited_id)
+        action = LoadAction.CANCEL if must_cancel else LoadAction.RESUME
         return self._when_due(inputs.now_s, LoadRequest(action_id, action))
 
     def _pause(self, now_s: float, action_id: str, is_paused: bool) -> Optional[LoadRequest]:
@@ -152,9 +153,10 @@ class ActuationGate:
         if inputs.odometry is not None and (self._held is None or self._held[0] != action_id):
             self._held = action_id, inputs.odometry.pose
 
-    def _must_cancel(self, inputs: Inputs, action_id: str) -> bool:
-        """Return whether an action must not go on, because its robot was moved meanwhile."""
-        if self._canceled[0] != action_id and self._was_moved(inputs, action_id):
+    def _must_cancel(self, inputs: Inputs, action_id: str, is_awaited: bool) -> bool:
+        """Return whether an interrupted action must not go on. That is never taken back."""
+        if self._canceled[0] != action_id and (
+                not is_awaited or self._was_moved(inputs, action_id)):
             self._canceled = action_id, inputs.now_s
         return self._canceled[0] == action_id
 

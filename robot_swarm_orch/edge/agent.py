@@ -110,7 +110,8 @@ class RobotAgent(AgentState):
         if docking is not None:
             outputs = supervise(self, docking, inputs, outputs)
         is_waiting = self.safety.reason in APPROACHES or self.modes.name == 'free_zone'
-        yield self.gate.apply(inputs, outputs, is_waiting, self.runner.is_charging)
+        yield self.gate.apply(inputs, outputs, is_waiting, self.runner.is_charging,
+                              self.runner.awaited_id)
 
     def _sense(self, tick: Tick) -> None:
         """Estimate the pose, and locate the robot on the current version of the site."""

@@ -197,6 +197,12 @@ class TaskRunner:
         return '' if self._state.started is None else self._state.started.action_id
 
     @property
+    def awaited_id(self) -> str:
+        """Return the id of the action that the device is to finish, '' if there is none."""
+        is_open = self.phase in (Phase.WORKING, Phase.SETTLING)
+        return self.action_id if is_open and not self._cancelling else ''
+
+    @property
     def is_charging(self) -> bool:
         """Return whether the action that was started last is to charge."""
         started = self._state.started

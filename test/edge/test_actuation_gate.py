@@ -183,6 +183,31 @@ def test_an_action_that_does_not_end_after_its_robot_was_moved_is_in_doubt(rig, 
     assert rig.acks[-1].outcome == Outcome.IN_DOUBT
 
 
+def test_an_action_in_doubt_does_not_resume_after_a_restart(rig):
+    start(rig)
+    stop(rig)
+    run(rig, 1)
+    report(rig, LoadStatus.PAUSED)
+    rig.base.yaw = 1.5
+    release(rig)
+    run(rig, 120)
+    assert rig.acks[-1].outcome == Outcome.IN_DOUBT
+    rig.boot()
+    assert set(run(rig, 30)) == {LoadAction.CANCEL}
+
+
+def test_an_action_that_was_canceled_while_paused_does_not_resume(rig):
+    pick = start(rig)
+    stop(rig)
+    run(rig, 1)
+    report(rig, LoadStatus.PAUSED)  # and it stays so, as in the middle of a transfer
+    rig.send(CommandKind.CANCEL, target_seq=pick.seq)
+    run(rig)
+    release(rig)
+    assert set(run(rig, 120)) == {LoadAction.CANCEL}
+    assert rig.acks[-1].outcome == Outcome.IN_DOUBT
+
+
 def test_a_device_that_cannot_pause_is_asked_for_two_seconds_only(rig):
     start(rig)
     stop(rig)

@@ -12,6 +12,7 @@ from hashlib import blake2b
 import re
 from typing import Optional, Tuple
 
+from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIXES
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadStatus
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 
@@ -35,6 +36,8 @@ class DeviceIds:
             reading: Optional[LoadReading]) -> str:
         """Return the id for an action that starts; where: its order and its place in that."""
         stem, attempt = re.sub(r'[^A-Za-z0-9_.-]', '_', action_id[:51]), 0
+        if f'{stem}.'.startswith(ACTION_PREFIXES):  # a stop would not pause it
+            stem = f'_{stem[1:]}'
         while True:
             digest = blake2b(repr((action_id, where, attempt)).encode(), digest_size=6)
             made = f'{stem}.{digest.hexdigest()}'

@@ -23,6 +23,7 @@ class PayloadClient:
     def __init__(self) -> None:
         """Have asked for nothing."""
         self.order_id = ''
+        self.awaited_id = ''                       # the newest action, unless it is canceled
         self._wish: Optional[LoadRequest] = None   # what the device has not shown to know
         self._newest: Optional[LoadRequest] = None
         self._reading: Optional[LoadReading] = None
@@ -31,12 +32,14 @@ class PayloadClient:
     def request(self, request: LoadRequest) -> None:
         """Start an action."""
         self._wish = self._newest = request
+        self.awaited_id = request.action_id
         self._since_s, self._asked_s = inf, -inf
 
     def cancel(self, action_id: str) -> None:
         """Stop an action."""
         if self._newest is not None and self._newest.action_id == action_id:
             self._wish = replace(self._newest, action=LoadAction.CANCEL)
+            self.awaited_id = ''
             self._since_s, self._asked_s = inf, -inf
 
     def reading(self) -> Optional[LoadReading]:

@@ -43,6 +43,8 @@ _GIVEN_POSE_M, _GIVEN_POSE_RAD = 0.25, 0.25
 # A robot that a person has moved further than this has left its last node [m].
 _MOVED_BY_HAND_M = 0.5
 _RUNNING = Progress('RUNNING')
+_ABANDONED = Progress('FAILED', 'the action was interrupted and cannot go on, and the payload '
+                      'device has not ended it: check the load', is_fault=True)
 
 
 class VdaRobot:
@@ -282,6 +284,11 @@ class VdaRobot:
         return (self.now_s - self._action_due_s >= self.config.react_s and self._may_act
                 and not self._is_charge_running)
 
+    @property
+    def _is_action_abandoned(self) -> bool:
+        """Return whether an actuation gate has canceled the newest action long ago."""
+        return False
+
     def _run_action(self, action: Action, state: Document) -> None:
         """Go on with the action at the node where the robot is stopped."""
         rule, progress = self.rule_of(action.kind), self._work(action, state)
@@ -305,6 +312,9 @@ class VdaRobot:
         progress = self.device_actions.progress(
             reading, self.rule_of(action.kind), self.facts(reading), not self._may_act,
             self.now_s)
+        if progress.status not in ENDED and self._is_action_abandoned:
+            self.device_actions.cancel(self.now_s)
+            return _ABANDONED
         self._is_charge_running = load_action == LoadAction.CHARGE and (
             progress.status == 'FINISHED')
         return progress

@@ -109,7 +109,8 @@ class VehicleAgent(VdaRobot):
         self.reckoner.sent(inputs.control_s, motion)
         outputs = Outputs(motion, load_request=self.hands.due(inputs.now_s), safety=changed,
                           by_hand=self.mode == 'MANUAL' and not self.latch.by)
-        return self.gate.apply(inputs, outputs, self.safety.reason in APPROACHES, self.charging)
+        return self.gate.apply(inputs, outputs, self.safety.reason in APPROACHES, self.charging,
+                               self.hands.awaited_id)
 
     def _update_gate(self, inputs: Inputs) -> None:
         self.emergency_stop = 'REMOTE' if self.latch.by else 'NONE'
@@ -123,6 +124,10 @@ class VehicleAgent(VdaRobot):
     @property
     def _may_act(self) -> bool:
         return self.gate.is_open and not self.is_held
+
+    @property
+    def _is_action_abandoned(self) -> bool:
+        return self.gate.has_abandoned(self.device_actions.device_id, self.now_s)
 
     def _choose_mode(self, inputs: Inputs) -> None:
         """Follow the switch by which a person takes over."""

@@ -13,7 +13,7 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.integrations.vda5050.dialects import VERSIONS
 from robot_swarm_orch.integrations.vda5050.state import state_of
-from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualForks
+from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualBody, VirtualForks
 from robot_swarm_orch.types import EmergencyStop, LoadAction, LoadStatus, Pose
 from test_obeying import CORNER, edge, EmptyStation, node, Obedient
 from test_standard_clauses import errors_of
@@ -189,6 +189,43 @@ def test_an_emergency_stop_pauses_a_running_pick_but_not_the_robot():
     assert reaches(robot, 'pick', 'PAUSED') and not robot.told['paused']
     robot.stops = (RELEASE,)
     assert reaches(robot, 'pick', 'FINISHED')
+
+
+def test_a_stop_pauses_a_pick_whose_id_looks_like_that_of_docking():
+    robot, place = robot_of(), node('a', 0, 0.0, 0.0, actions=['pick'])
+    place['actions'][0]['actionId'] = 'docking-maneuver'
+    robot.order([place], [])
+    robot.run(0.6)
+    robot.stops = (STOP,)
+    assert reaches(robot, 'pick', 'PAUSED')
+
+
+def paused_in_mid_transfer():
+    """Return a robot under a stop, whose forks stay paused when they are told to cancel."""
+    robot = working('pick', VirtualForks())
+    robot.forks.cancel = lambda action_id: None
+    robot.stops = (STOP,)
+    assert reaches(robot, 'pick', 'PAUSED')
+    return robot
+
+
+def test_a_pick_that_was_canceled_while_paused_does_not_resume():
+    robot = paused_in_mid_transfer()
+    robot.act('cancelOrder')
+    robot.run(1.0)
+    robot.stops = (RELEASE,)
+    assert reaches(robot, 'cancelOrder', 'FINISHED', 15.0)
+    assert robot.forks.reading().status == LoadStatus.PAUSED
+    assert 'ORDER_ACTION_FAILED' in errors_of(robot)
+
+
+def test_a_paused_pick_fails_with_an_error_if_the_robot_was_moved():
+    robot = paused_in_mid_transfer()
+    robot.body = VirtualBody(CONFIG, Pose(0.0, 0.0, 1.5))
+    robot.run(1.0)
+    robot.stops = (RELEASE,)
+    assert reaches(robot, 'pick', 'FAILED', 15.0) and 'ORDER_ACTION_FAILED' in errors_of(robot)
+    assert robot.forks.reading().status == LoadStatus.PAUSED
 
 
 @pytest.mark.parametrize('hold, release', [

@@ -53,10 +53,15 @@ def test_start_pause_pauses_a_running_action_and_stop_pause_resumes_it(agent):
         agent.hear(agent.address.topic('instantActions'), (
             f'{{"actions": [{{"actionId": "{kind}", "actionType": "{kind}", '
             '"blockingType": "NONE"}]}').encode())
+    agent.hands.request(LoadRequest('a', LoadAction.PICK))
     act('startPause')
     assert sent(agent, LoadStatus.RUNNING) == LoadAction.PAUSE
     act('stopPause')
     assert sent(agent, LoadStatus.PAUSED) == LoadAction.RESUME
+
+
+def test_a_paused_action_that_the_robot_has_not_asked_for_is_canceled(agent):
+    assert sent(agent, LoadStatus.PAUSED) == LoadAction.CANCEL
 
 
 def test_the_host_can_read_a_point_cloud_and_a_camera_without_a_site(agent):
