@@ -12,6 +12,7 @@ import pytest
 
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps
 from robot_swarm_orch.edge.control.motion import advance, Follower, next_velocity, ramp, Reckoner
+from robot_swarm_orch.edge.narrow.following import CloseFollower
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.types import Motion, Odometry, Pose
@@ -63,12 +64,14 @@ def test_a_standing_robot_that_waits_does_not_tremble():
     assert abs(drive.base.w) < 0.005 and abs(drive.base.yaw) < 0.004
 
 
-@pytest.mark.parametrize('short_m', [0.0, 0.02])
-def test_a_waiting_robot_does_not_chase_the_noise_of_its_pose(short_m):
+@pytest.mark.parametrize('short_m, is_narrow', [(0.0, False), (0.02, False), (0.0, True)])
+def test_a_waiting_robot_does_not_chase_the_noise_of_its_pose(short_m, is_narrow):
     drive = Drive(line_site(4), range(4), held=[0, 1], start=(2.0 - short_m, 0.0, 0.0),
                   base=SlippingBase, noise_m=0.008, noise_rad=0.01)
     rates = []
     for _ in range(200):
+        if is_narrow:  # that mode makes a follower for each tick
+            drive.follower = CloseFollower(CONFIG, drive.reckoner)
         drive.tick()
         rates.append(drive.base.w)
     assert any(rates[:20]) and not any(rates[100:])

@@ -129,6 +129,8 @@ def steer_room_rad(base: Base, state: Odometry) -> float:
 class Reckoner:
     """Carries odometry forward to any later moment with the commands sent since."""
 
+    aligned_s = 0.0  # for how long the robot has waited, facing its way; 0.4.0 did not record it
+
     def __init__(self, config: RobotConfig):
         """Start with no command sent."""
         self.config = config
@@ -155,6 +157,8 @@ class Reckoner:
         self._is_withheld = False
         self.acceleration_mps2 = (motion.speed_mps - self.commanded.speed_mps) / self.config.tick_s
         self.commanded = motion
+        if motion.speed_mps:
+            self.aligned_s = 0.0
 
     def published(self, late_s: float, wanted: Motion, motion: Motion, again: bool) -> None:
         """
@@ -267,7 +271,7 @@ def next_velocity(room: float, velocity: float, limit: float, slow_down: float,
 class Follower:
     """The motion driver for a base that takes velocity commands (`seams.MotionDriver`)."""
 
-    _aligned_s = 0.0  # for how long it has waited, facing its way; recordings of 0.4.0 lack it
+    _is_aligned = False  # whether it has faced its way for long enough to stop steering
 
     def __init__(self, config: RobotConfig, reckoner: Reckoner):
         """Follow by the limits in `config`; the reckoner knows what was commanded."""
@@ -292,7 +296,7 @@ class Follower:
 
     def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:
         """Return the velocity to command now, for the state in which it will act."""
-        aligned_s, self._aligned_s = self._aligned_s, 0.0
+        aligned_s, self.reckoner.aligned_s, self._is_aligned = self.reckoner.aligned_s, 0.0, False
         if base.ahead is None:
             if base.final_yaw_rad is not None:
                 return self._turn_to(body, base.final_yaw_rad)
@@ -308,7 +312,8 @@ class Follower:
         error = wrap_rad(spot.yaw_rad - pose.yaw_rad)
         if not self.reckoner.commanded.speed_mps and (
                 abs(error) < min(BEND_RAD, steer_room_rad(base, state))):
-            self._aligned_s = aligned_s + self.config.tick_s
+            self.reckoner.aligned_s = aligned_s + self.config.tick_s
+            self._is_aligned = self.reckoner.aligned_s > _ALIGN_S
         if ends:
             speed = (self._next_speed(motion.speed_mps, SLOW_MPS, room, base.slack_m)
                      if self.reckoner.commanded.speed_mps > 0.0 else 0.0)
@@ -347,7 +352,7 @@ class Follower:
 
     def _command(self, speed, rate):
         """Return a velocity whose yaw rate the base can reach within the period."""
-        if self._aligned_s > _ALIGN_S:
+        if self._is_aligned:
             rate = 0.0  # or it would chase the noise of its pose, with its motors running
         before, most = self.reckoner.commanded.yaw_rate_radps, self.config.yaw_rate_radps
         if abs(rate - before) > self._yaw_step:
