@@ -206,6 +206,21 @@ def test_orders_wait_for_a_robot_whose_reserve_does_not_pay_for_making_way(
     assert plan.first == first
 
 
+def test_orders_stop_waiting_for_a_low_robot_that_stands_until_it_is_moved_again():
+    site = hall()
+    here, there = (site.places[name].node for name in site.storage[:2])
+    view = View(site, [here], [0.09], RobotConfig(battery_drive_h=0.2))
+    forecast, trip_s = Forecast(view), view.parts.travel.routes.longest_s
+
+    def first_after(trips, node):
+        view.put(0, node, 0.09)
+        view.at(trips * trip_s)
+        forecast.update()
+        return plan_charging(forecast, ['r0'], {}).first
+    assert [first_after(trips, here) for trips in (0.0, 2.9, 3.1)] == ['r0', 'r0', '']
+    assert [first_after(trips, there) for trips in (3.2, 6.1, 6.3)] == ['r0', 'r0', '']
+
+
 @pytest.mark.parametrize('at, first', [('lane', 'r1'), ('park', '')])
 def test_a_robot_that_waits_in_a_lane_counts_with_the_charge_that_it_would_arrive_with(at, first):
     site = load_site({

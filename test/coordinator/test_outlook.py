@@ -65,6 +65,12 @@ def test_held_and_impossible_orders_have_no_estimate():
     assert store.order('tool').state == State.WAITING
 
 
+def test_orders_that_wait_for_a_low_robot_to_charge_have_no_estimate():
+    store = three_orders()
+    store.fleet.replicas[store.fleet.leader()]._leader.dispatch.fleet.charging.plan.first = 'r1'
+    assert list(estimates(store, 'o', 'q', 'g')) == ['o']
+
+
 def test_nothing_is_expected_of_a_paused_robot():
     store = three_orders()
     assert store.command(Pause('r1'))[0]

@@ -35,15 +35,17 @@ _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
 
 
-def _longest_trip_s(view: Availability) -> float:
-    """Return how long a trip can take; on a dense site, every robot may have to move for it."""
-    longest_s: float = view.parts.travel.routes.longest_s
-    return longest_s * len(view.state.robots) if view.is_dense else longest_s
+def stuck_after_s(view: Availability) -> float:
+    """Return for how long an order or robot that does not advance may hold back orders."""
+    trip_s: float = view.parts.travel.routes.longest_s
+    if view.is_dense:  # every robot may have to move for a trip
+        trip_s *= len(view.state.robots)
+    return _STUCK_TRIPS * trip_s
 
 
 def is_advancing(view: Availability, order: OrderRecord) -> bool:
     """Return whether an order has taken a step recently enough to hold back others."""
-    return (view.now_ms - order.changed_ms < _STUCK_TRIPS * 1e3 * _longest_trip_s(view)
+    return (view.now_ms - order.changed_ms < 1e3 * stuck_after_s(view)
             and bool(order.robot)  # one that was split has none
             and not order.held_ms and order.robot not in view.out_of_service)
 

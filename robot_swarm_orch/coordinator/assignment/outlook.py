@@ -125,6 +125,8 @@ class _Answer:
         if order.robot:
             span = self._running(order)
         elif order.order_id in self._fleet.queue.backlog:
+            if self._fleet.charging.plan.first:  # no order begins until that robot charges
+                return None
             span = self._in_plan(order) or self._by_rank(order)
         else:
             span = self._in_plan(order) or self._not_due(order, depth)

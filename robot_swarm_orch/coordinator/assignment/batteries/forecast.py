@@ -52,6 +52,7 @@ class Forecast:
         self._queue_s = 0.0
         self._queue_due_s = -inf
         self._clearing_s: Dict[str, float] = {}
+        self._endangered: Dict[str, Tuple[int, float]] = {}  # robot -> its node, and since when
         self._expected: Dict[str, float] = {}  # robot -> its charge on arrival at its charger
         self.overrun, self._is_dense = 0.0, view.is_dense
         self._sent_s: Dict[str, float] = {}    # robot -> when it was sent to its charger
@@ -300,6 +301,15 @@ class Forecast:
         limit_s = SWAP_S * self.view.batteries.slowest_pace()  # this scans the fleet
         return [name for name, since_s in self._clearing_s.items()
                 if self.view.now_s - since_s > limit_s]
+
+    def note_endangered(self, robots: Sequence[str]) -> Dict[str, float]:
+        """Take in the robots that could run empty; return how long each has since stood [s]."""
+        now_s, before, self._endangered = self.view.now_s, self._endangered, {}
+        for name in robots:
+            node = self.view.node(name)
+            last_node, since_s = before.get(name, (node, now_s))
+            self._endangered[name] = node, since_s if node == last_node else now_s
+        return {name: now_s - since_s for name, (_, since_s) in self._endangered.items()}
 
     def swap_s(self, robot: str) -> float:
         """Return how long a charger is unused when a robot takes it over [s]."""

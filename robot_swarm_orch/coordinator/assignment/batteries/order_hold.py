@@ -5,11 +5,15 @@ Finds the low robot that has to reach a charger before any new order begins.
 
 Each order's trip can move a robot aside, and that costs charge. With ordinary batteries it is far
 less than the reserve. With small ones, or on a dense site, a stream of orders can empty a robot.
+
+A robot that stays on one node for long is in nobody's way, or is blocked. The hold does not help
+it then, so orders go on until it is moved again.
 """
 
 from typing import Collection
 
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.dead_ends import stuck_after_s
 from robot_swarm_orch.site import PlaceKind
 
 _MAKING_WAY_TWICE = 2.0  # for an order's trip, and as much again on the way to a charger
@@ -23,13 +27,13 @@ def first_to_charge(forecast: Forecast, sent: Collection[str], waiting: Collecti
     sent: robots that charge or are on their way. waiting: low robots that have no charger yet.
     """
     view = forecast.view
-    if forecast.health.failed or view.state.pauses.areas:
-        return ''  # the robot might never get to charge, and the hold would not end
-    endangered = [
+    may_never_charge = forecast.health.failed or view.state.pauses.areas
+    stood_s = forecast.note_endangered([] if may_never_charge else [
         name for name in sorted({*sent, *waiting})
         if view.node(name) not in forecast.charger_at
-        and 0.0 < view.battery(name) < _first_below(forecast, name, name in waiting)]
-    return min(endangered, key=view.battery, default='')
+        and 0.0 < view.battery(name) < _first_below(forecast, name, name in waiting)])
+    holding = [name for name in stood_s if stood_s[name] < stuck_after_s(view)]
+    return min(holding, key=view.battery, default='')
 
 
 def _first_below(forecast: Forecast, robot: str, is_waiting: bool) -> float:
