@@ -355,8 +355,8 @@ class Why(ReasonTable):
     NEARLY_EMPTY = BATTERY.variant(
         'is nearly empty: its battery is at {percent:.0f} %{battery_note}')
     PAUSED = Row(PERSON, WARNING,
-                 'is idle{at}: an operator paused it or its area, so it gets no orders', '',
-                 *_RESUME, link='is paused{at}')
+                 'is stopped{at}: an operator paused it or its area, so it neither gets nor '
+                 'continues an order', '', *_RESUME, link='is paused{at}')
     PAUSING = PAUSED.variant('is paused, or its area is: it will stop at the end of its reserved '
                              'route')
     WAY_PAUSED = PAUSED.variant('{waiting} for {target}, but an operator paused the robot or the '

@@ -118,6 +118,9 @@ def _paths(targets: Targets) -> List[Document]:
 
 
 def _read_path(event: Section, action: str, targets: Targets) -> str:
+    if action == 'restore' and not targets.relays:
+        raise event.error('restore ends a cut to a relay, so it needs relays: add `relays: 2`; '
+                          'for a backup, use `inject: back_up` and `inject: restore_backup`')
     needs_relays(event, action, targets)
     given = event.section(action, ('from', 'to'))
     ends = [given.name(key, [*targets.relays, *targets.robots, *targets.coordinators],
