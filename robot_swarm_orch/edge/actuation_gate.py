@@ -74,12 +74,13 @@ class ActuationGate:
         return action_id == canceled_id and now_s - since_s >= _CANCEL_WAIT_S
 
     def apply(self, inputs: Inputs, outputs: Outputs, is_waiting: bool,
-              is_charging: bool, awaited_id: str) -> Outputs:
+              is_charging: bool, awaited_id: Optional[str]) -> Outputs:
         """
         Return an agent's outputs as they may be published.
 
         is_waiting: something in its way keeps the robot slow. is_charging: the payload device's
-        newest action is to charge. awaited_id: the action that the agent wants done, or ''.
+        newest action is to charge. awaited_id: the action that the agent wants done, or '';
+        None while it cannot tell, which leaves a paused action paused.
         """
         motion = outputs.motion
         if self.conditions.is_stopped or not self.conditions.is_automatic:
@@ -103,7 +104,8 @@ class ActuationGate:
             return replace(request, action=LoadAction.CANCEL)
         return request
 
-    def _pause_or_resume(self, inputs: Inputs, awaited_id: str) -> Optional[LoadRequest]:
+    def _pause_or_resume(self, inputs: Inputs,
+                         awaited_id: Optional[str]) -> Optional[LoadRequest]:
         """
         Return what the device's action has to be told, and repeat it while the state disagrees.
 
@@ -123,7 +125,7 @@ class ActuationGate:
             self._held = None
             return None
         self._hold(inputs, action_id)
-        if not self.is_open:
+        if not self.is_open or awaited_id is None:
             return None
         must_cancel = self._must_cancel(inputs, action_id, is_awaited=action_id == awaited_id)
         action = LoadAction.CANCEL if must_cancel else LoadAction.RESUME

@@ -23,7 +23,7 @@ class PayloadClient:
     def __init__(self) -> None:
         """Have asked for nothing."""
         self.order_id = ''
-        self.awaited_id = ''                       # the newest action, unless it is canceled
+        self.awaited_id: Optional[str] = None      # the newest action; '' once it is canceled
         self._wish: Optional[LoadRequest] = None   # what the device has not shown to know
         self._newest: Optional[LoadRequest] = None
         self._reading: Optional[LoadReading] = None

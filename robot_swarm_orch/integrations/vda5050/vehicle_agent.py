@@ -40,6 +40,8 @@ from robot_swarm_orch.util.documents import Document
 _NEEDS_HELP = frozenset((Reason.POSE, Reason.STALE_ODOM, Reason.STALE_SCAN, Reason.STALE_CAMERA,
                          Reason.RIVAL, Reason.EMERGENCY, Reason.INACTIVE))
 _ON_PURPOSE = (Reason.EMERGENCY, Reason.INACTIVE)  # these are no faults, so only warnings
+_RESEND_S = 30.0  # after a restart, for the master to send the order of a paused action again
+_DEVICE_STUCK = 'the payload device has not ended a canceled action: check the load, and reset it'
 
 
 class VehicleAgent(VdaRobot):
@@ -66,6 +68,8 @@ class VehicleAgent(VdaRobot):
         self.peers = PeerTable(config.peer_forget_s)  # which stays empty
         self.gate = ActuationGate(config, self.reckoner.dead_band)
         self._situation, self._last = Situation(), (Reason.JOINING, True)
+        self._stop_errors: List[Document] = []
+        self._open_since_s = inf  # of the gate
 
     @property
     def runner(self) -> TaskState:
@@ -105,12 +109,28 @@ class VehicleAgent(VdaRobot):
         else:
             self.follow_device(inputs.now_s)
         changed = self._judge(inputs, body, base, wanted)
+        self.complaints = self._stop_errors + self._device_errors(inputs)
         motion = clamp(wanted, self.safety)
         self.reckoner.sent(inputs.control_s, motion)
         outputs = Outputs(motion, load_request=self.hands.due(inputs.now_s), safety=changed,
                           by_hand=self.mode == 'MANUAL' and not self.latch.by)
         return self.gate.apply(inputs, outputs, self.safety.reason in APPROACHES, self.charging,
-                               self.hands.awaited_id)
+                               self._awaited_id(inputs.now_s))
+
+    def _awaited_id(self, now_s: float) -> Optional[str]:
+        """Return the action to finish. A restart forgets the order, but it may come again."""
+        if self.hands.awaited_id is None and now_s - self._open_since_s >= _RESEND_S:
+            return ''
+        return self.hands.awaited_id
+
+    def _device_errors(self, inputs: Inputs) -> List[Document]:
+        """Return the error of a robot that a canceled action keeps from driving."""
+        reading = inputs.load
+        if reading is None or not (reading.status.is_active
+                                   and self.gate.has_abandoned(reading.action_id, inputs.now_s)):
+            return []
+        return [error_entry(self.address.version, 'ROBOT_STOPPED', _DEVICE_STUCK,
+                            own_type='robotStandsPayload')]
 
     def _update_gate(self, inputs: Inputs) -> None:
         self.emergency_stop = 'REMOTE' if self.latch.by else 'NONE'
@@ -120,6 +140,7 @@ class VehicleAgent(VdaRobot):
                           and not inputs.rival),
             has_lease=inputs.now_s < self.clock.until_s or self.config.finish_base,
             is_paused=self.paused, pauses_action=self.paused))
+        self._open_since_s = min(self._open_since_s, inputs.now_s) if self.gate.is_open else inf
 
     @property
     def _may_act(self) -> bool:
@@ -163,7 +184,7 @@ class VehicleAgent(VdaRobot):
         safety = explained(safety, s, self.config, self.clock, self.runner)
         if safety.reason == Reason.LEASE:
             safety = replace(safety, detail='no MQTT broker')
-        self.complaints = self._errors_of(safety)
+        self._stop_errors = self._errors_of(safety)
         return safety
 
     def _errors_of(self, safety: Safety) -> List[Document]:

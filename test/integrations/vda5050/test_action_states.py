@@ -217,6 +217,24 @@ def test_a_pick_that_was_canceled_while_paused_does_not_resume():
     assert reaches(robot, 'cancelOrder', 'FINISHED', 15.0)
     assert robot.forks.reading().status == LoadStatus.PAUSED
     assert 'ORDER_ACTION_FAILED' in errors_of(robot)
+    robot.order(*CORNER, order_id='o2')
+    assert list(errors_of(robot)) == ['robotStandsPayload'] and not robot.speed_mps
+    robot.forks = VirtualForks()  # a person resets them
+    assert not errors_of(robot) and robot.run(2.0, lambda: robot.speed_mps > 0.1)
+
+
+@pytest.mark.parametrize('is_resent, ends', [(True, 'DONE'), (False, 'CANCELLED')])
+def test_after_a_restart_a_paused_pick_waits_for_its_order_to_come_again(is_resent, ends):
+    before, robot = working('pick', VirtualForks()), robot_of()
+    before.act('startPause')
+    assert reaches(before, 'pick', 'PAUSED')
+    robot.forks = before.forks
+    robot.run(20.0)
+    assert robot.forks.reading().status == LoadStatus.PAUSED
+    if is_resent:
+        robot.order([node('a', 0, 0.0, 0.0, actions=['pick'])], [])
+    robot.run(12.0)
+    assert robot.forks.reading().status.name == ends and not errors_of(robot)
 
 
 def test_a_paused_pick_fails_with_an_error_if_the_robot_was_moved():

@@ -60,8 +60,10 @@ def test_start_pause_pauses_a_running_action_and_stop_pause_resumes_it(agent):
     assert sent(agent, LoadStatus.PAUSED) == LoadAction.RESUME
 
 
-def test_a_paused_action_that_the_robot_has_not_asked_for_is_canceled(agent):
-    assert sent(agent, LoadStatus.PAUSED) == LoadAction.CANCEL
+def test_a_paused_action_is_canceled_once_the_robot_has_another(agent):
+    assert sent(agent, LoadStatus.PAUSED) is None
+    agent.hands.request(LoadRequest('b', LoadAction.PICK))
+    assert [sent(agent, LoadStatus.PAUSED) for _ in 'ba'] == [LoadAction.PICK, LoadAction.CANCEL]
 
 
 def test_the_host_can_read_a_point_cloud_and_a_camera_without_a_site(agent):
