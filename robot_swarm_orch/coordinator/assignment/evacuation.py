@@ -219,8 +219,10 @@ class Evacuation:
 
     def _aim_of(self, name: str) -> Optional[int]:
         """Return the node of the refuge that a robot was told to go to, None if it was not."""
-        site, parking = self._site, self._state.robots[name].parking
-        aim = site.node_named(parking) if parking else None
+        site, record = self._site, self._state.robots[name]
+        if not record.parking or record.open is not None and record.open.order_id:
+            return None  # the place of a park order is no refuge that it was sent to
+        aim = site.node_named(record.parking)
         return aim if aim in site.refuges or aim in self._ways.get(name, ())[-1:] else None
 
     def is_in_the_way(self, name: str) -> bool:
