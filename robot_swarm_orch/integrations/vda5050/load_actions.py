@@ -48,6 +48,7 @@ class _Job:
     waits: bool = False             # it has yet to be sent
     attempts: int = 0
     was_listed: bool = False
+    has_begun: bool = False         # a state has listed it as other than WAITING
     carried: Optional[bool] = None  # before the action, as measured
     earlier_errors: FrozenSet[Tuple[str, str]] = frozenset()
     finding: str = ''               # what the vehicle has found at the place
@@ -59,6 +60,12 @@ class _Job:
     has_charged: bool = False
     level: float = 0.0              # the highest state of charge so far
     risen_s: float = inf            # when that was first reported
+
+    def note_status(self, status: str, state: State) -> None:
+        """Follow the load until the action begins: a change before that is a person's doing."""
+        self.has_begun = self.has_begun or status != 'WAITING'
+        if not (self.has_begun or self.is_resumed):
+            self.carried = state.carrying
 
     def has_changed_load(self, state: State) -> bool:
         """Return whether the measured load has changed as this pick or drop would change it."""
@@ -247,6 +254,8 @@ class LoadActions:
             job.told_id = listed_id(job.request.action_id, state.actions) or job.told_id
         listed = state.actions.get(job.told_id)
         job.was_listed = job.was_listed or listed is not None
+        if listed is not None:
+            job.note_status(listed.status, state)
         is_finished = listed is not None and listed.status == 'FINISHED'
         if self.is_charging and (is_finished or job.plugged_s < inf
                                  or job.is_resumed and state.charging):
