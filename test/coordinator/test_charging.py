@@ -206,6 +206,17 @@ def test_orders_wait_for_a_robot_whose_reserve_does_not_pay_for_making_way(
     assert plan.first == first
 
 
+@pytest.mark.parametrize('robots, sent', [(8, {'r0', 'r1'}), (9, {'r0'})])
+def test_on_a_dense_site_one_robot_at_a_time_drives_to_a_charger(robots, sent):
+    site = load_site({
+        'name': 'ring', 'edges': [[f'n{i}', f'n{(i + 1) % 14}'] for i in range(14)],
+        'nodes': {f'n{i}': [3 * min(i, 13 - i), 3 * (i > 6)] for i in range(14)},
+        'places': {'west': ['charger', 'n0'], 'east': ['charger', 'n13']}})
+    nodes = [site.node_named(f'n{i}') for i in (1, 12, *range(2, robots))]
+    plan = planned(site, [0.1, 0.12, *[1.0] * (robots - 2)], nodes)
+    assert set(plan.to_charge) == sent
+
+
 def test_orders_stop_waiting_for_a_low_robot_that_stands_until_it_is_moved_again():
     site = hall()
     here, there = (site.places[name].node for name in site.storage[:2])

@@ -20,7 +20,7 @@ from robot_swarm_orch.types import CommandKind
 def send(view: Availability, command: Command, places: Dict[str, str],
          reasons: Mapping[str, str]) -> List[object]:
     """Return the events that send robots to places, whatever they are driving to."""
-    decided = _displace(view, command, places) if places and view.is_crowded else []
+    decided = _displace(view, command, places) if places and view.is_dense else []
     for name, place in places.items():
         record = view.state.robots[name]
         if record.open is not None or record.order_id:

@@ -47,7 +47,7 @@ def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load
     moving = [(robot.name, robot.node) for robot in idle
               if robot.name in leaving or robot.node in gone
               or not _has_place(site, records[robot.name])
-              and (records[robot.name].idle_ms <= due_ms and not view.is_crowded
+              and (records[robot.name].idle_ms <= due_ms and not view.is_dense
                    or site.is_in_area(robot.node) or robot.node in site.escape)
               and not _is_out_of_the_way(site, robot.node, robot.name)]
     if not moving:

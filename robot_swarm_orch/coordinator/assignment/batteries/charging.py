@@ -32,7 +32,7 @@ AT_ONCE = 4
 """Robots that are sent to chargers in one decision, since each may need a route search."""
 
 _CONSIDERED = 24  # robots at the head of the queue for which a charger is sought
-_CHEAP_WAIT = 0.05  # on a crowded site, a wait that uses less charge beats a further charger
+_CHEAP_WAIT = 0.05  # on a dense site, a wait that uses less charge beats a further charger
 _SWAPS_PER_TURN = 8.0  # a turn of topping up lasts this many times as long as a change of robots
 
 
@@ -84,7 +84,7 @@ def plan_charging(forecast: Forecast, robots: Sequence[str], targets: Mapping[st
     """
     if not forecast.chargers:
         return ChargingPlan()
-    kind = _CrowdedRound if forecast.view.is_crowded and forecast.view.may_interrupt else _Round
+    kind = _DenseRound if forecast.view.is_dense and forecast.view.may_interrupt else _Round
     plan = kind(forecast, targets, topping_up, plugins).plan(
         robots, low_below(forecast.view.config, needed), wanted, may_top_up)
     plan.first = first_to_charge(forecast, plan.busy, plan.waiting)
@@ -366,9 +366,9 @@ class _Round:
                 self._vacate(charger, self._holders[charger])
 
 
-class _CrowdedRound(_Round):
+class _DenseRound(_Round):
     """
-    One decision on a crowded site, where a trip drains every robot that has to make way.
+    One decision on a dense site, where a trip drains every robot that has to make way.
 
     One robot at a time goes to charge, at its nearest charger, or at any that it is pushed onto.
     Traffic control moves the robot that stands there. Nobody tops up.
@@ -420,7 +420,7 @@ class _CrowdedRound(_Round):
         if self._plan.to_charge or any(
                 battery(other) <= battery(robot) + USUAL_LEAD for other in driving):
             return []
-        if self._state.engaged and not (
+        if self._view.is_crowded and self._state.engaged and not (
                 self._state.robots[robot].order_id or forecast.is_very_low(robot)):
             return []  # its trip would move the robot that has an order
         dead = self._view.node(robot) if forecast.health.is_failing(robot) else -1
