@@ -279,19 +279,23 @@ IN_RECOVERY = (rescue_without_later_legs, rescue_without_parameters,
 PROFILE = {vote_not_persisted: 'elections', stale_command_accepted: 'late_words',
            stale_odometry_trusted: 'robots', pose_that_jumps_believed: 'names',
            **dict.fromkeys(IN_RECOVERY, 'recovery')}
+# Every copy of a command must be held back for longer than it lives. With the default ranges that
+# is rare; with these it happens in most seeds that hold messages back.
+RANGES = {stale_command_accepted: {'hold_ratio': (0.75, 0.9), 'hold_s': (5.5, 7.0),
+                                   'spell_s': (7.0, 12.0), 'keep_ratio': 0.3, 'start_s': 2.0}}
 
 # What .ci/run tries: bugs that most seeds reveal, in each layer. The seeds bound a miss's time.
 SAMPLE = (lease_kept_without_quorum, ack_before_commit, node_freed_too_early,
           command_carried_out_twice, limiter_speeds_up)
 SAMPLE_SEEDS = 20
 # Tried first, because the seeds before it run for long and miss the bug. The other seeds follow.
-FIRST_SEED = {node_freed_too_early: 2, vote_not_persisted: 24, stale_command_accepted: 11,
+FIRST_SEED = {node_freed_too_early: 2, vote_not_persisted: 24, stale_command_accepted: 12,
               **dict.fromkeys(IN_RECOVERY, 4)}
 
 
 def search(plant):
     """Return the outcome of the first seed that shows a bug which has been planted."""
-    faults = FaultOptions(profile=PROFILE.get(plant, ''))
+    faults = FaultOptions(profile=PROFILE.get(plant, ''), **RANGES.get(plant, {}))
     seeds = SAMPLE_SEEDS if plant in SAMPLE else SEEDS
     for seed in sorted(range(1, seeds + 1), key=lambda seed: seed != FIRST_SEED.get(plant)):
         outcome = run_trial(Trial(seed, faults=faults))
