@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.ranging.coverage import is_strip_free, turned_round
+from robot_swarm_orch.edge.ranging.covers import CoverMonitor
 from robot_swarm_orch.edge.ranging.merge import merge
 from robot_swarm_orch.edge.ranging.model import Mount, SensorModel, Sweep
 from robot_swarm_orch.edge.ranging.sensor import RangeSensor
@@ -156,6 +157,26 @@ def test_a_wall_whose_end_the_robot_passes_closely_is_no_cover():
         is_open = np.abs(lidar.angles) < np.arctan2(0.5, end_m)
         lidar.scan(is_open, inf, Motion(2.0, 0.0))
         assert lidar.sensor.fault is None
+
+
+@pytest.mark.parametrize('is_covered', [False, True])
+def test_walls_that_the_robot_has_passed_while_its_scan_was_frozen_are_no_cover(is_covered):
+    monitor, angles = CoverMonitor(SensorModel()), np.radians(np.arange(-179.5, 180.0))
+    noise = np.random.default_rng(1)
+
+    def scan(end_m):
+        """Return the echoes in an aisle that opens onto a hall."""
+        ranges = np.minimum(1.0 / np.abs(np.sin(angles)), 3.0) + noise.normal(0.0, 0.01, 360)
+        return np.where(np.abs(angles) < np.arctan2(1.0, end_m), inf, ranges)
+
+    def fault_after(scans, speed_mps):
+        for ranges in scans:
+            monitor.covered(ranges, angles, 10.0, 0.1, Motion(speed_mps, 0.0))
+        return monitor.fault
+    assert not fault_after([scan(0.5) for _ in range(20)], 0.0)
+    assert not fault_after([scan(0.5)] * 10, 1.0)
+    fresh = [np.where(is_covered & (angles > 0.0), inf, scan(-0.5)) for _ in range(5)]
+    assert bool(fault_after(fresh, 0.0)) == is_covered
 
 
 def test_a_box_that_is_lifted_from_open_floor_holds_the_robot_only_briefly():

@@ -62,6 +62,10 @@ def circular_runs(is_set: np.ndarray, length_min: float) -> List[np.ndarray]:
 class CoverMonitor:
     """Watches one lidar. `fault` says why a part of its latest scan is not trusted."""
 
+    # Recordings of 0.4.0 lack these.
+    _last_scan = b''
+    _frozen_m = np.zeros(_BINS)  # how far the robot has driven while each echo was only repeated
+
     def __init__(self, model: SensorModel):
         """Start without a history."""
         self._model = model
@@ -99,6 +103,7 @@ class CoverMonitor:
         for loss in self._losses:
             is_covered[loss.sector] = True
             self.fault = f'{len(loss.lost) * _BIN_DEG:.0f} degrees have lost their echoes at once'
+        self._follow_freeze(ranges, has_echo, motion.speed_mps * passed_s)
         self._echo_share += (has_echo - self._echo_share) * (1.0 - exp(-passed_s / _MEMORY_S))
         if share > model.no_echo_max:
             self.fault = f'{share:.0%} of the beams have no echo, more than laser_no_echo_max'
@@ -128,6 +133,14 @@ class CoverMonitor:
         self._missed_rad[np.abs(self._missed_rad) > _MISSED_RAD] = inf
         self._expected[bearings[has_echo & is_near & (self._echo_share > _STEADY)]] = 1.0
 
+    def _follow_freeze(self, ranges: np.ndarray, has_echo: np.ndarray, driven_m: float) -> None:
+        """Note how outdated the echoes of a frozen scan are; the next real scan lacks some."""
+        before, self._last_scan = self._last_scan, ranges.tobytes()
+        if self._last_scan == before:
+            self._frozen_m = self._frozen_m + driven_m
+        else:
+            self._frozen_m = np.where(has_echo, 0.0, self._frozen_m)
+
     def _fault_of(self, silent_deg: np.ndarray, missed_rad: np.ndarray) -> Optional[str]:
         """Return why a sector without echoes is not open floor, if it is not."""
         width_deg = silent_deg.sum()
@@ -141,7 +154,8 @@ class CoverMonitor:
                    speed_mps: float) -> np.ndarray:
         """Return the lost bins whose echoes the robot has not left behind, outside the sector."""
         ages_s = passed_s - _MEMORY_S * np.log(self._echo_share[lost])
-        points = self._echo_m[lost] * _DIRECTIONS[lost] - speed_mps * ages_s
+        driven_m = speed_mps * ages_s + self._frozen_m[lost]
+        points = self._echo_m[lost] * _DIRECTIONS[lost] - driven_m
         bins = np.round(np.angle(points, deg=True) / _BIN_DEG).astype(int) % _BINS
         return np.asarray(lost[np.isin(bins, sector)])
 
