@@ -44,16 +44,8 @@ def _first_below(forecast: Forecast, robot: str, is_waiting: bool) -> float:
         return float(min(config.charge_below, _MAKING_WAY_TWICE * cost))
     if robots > _SMALL_FLEET or _MAKING_WAY_TWICE * cost < config.battery_reserve:
         return 0.0
-    has_no_place = robots > len(site.parking) + len(site.chargers)
-    if has_no_place or is_waiting and not _is_out_of_the_way(forecast, robot):
+    place = site.place_at(view.node(robot))
+    is_parked = place is not None and place.kind == PlaceKind.PARKING
+    if robots > len(site.parking) + len(site.chargers) or is_waiting and not is_parked:
         return float(min(config.charge_below, forecast.least(robot) + forecast.to_charger(robot)))
     return float(config.battery_reserve if cost > config.battery_reserve else 0.0)
-
-
-def _is_out_of_the_way(forecast: Forecast, robot: str) -> bool:
-    """Return whether a robot stands on a parking place that no order leads to."""
-    view = forecast.view
-    place = view.site.place_at(view.node(robot))
-    if place is None or place.kind != PlaceKind.PARKING:
-        return False
-    return all(order.place('drop') != place.name for order in view.state.live.values())
