@@ -22,8 +22,9 @@ class ChargerQueue:
         self._forecast, view = forecast, forecast.view
         self._chargers = len(forecast.in_service()) if needy else 1
         keeps = 0.5 * config.battery_reserve
-        self._lasts_s = {name: (view.battery(name) - forecast.to_charger(name) - keeps)
-                         / view.consumption(name).rest for name in needy}
+        self._lasts_s = {
+            name: (view.battery(name) - forecast.to_charger(name) - forecast.to_vacate(name)
+                   - keeps) / view.consumption(name).rest for name in needy}
         self.robots = sorted(needy, key=lambda name: (self._lasts_s[name], name))
         self._resting = sum(view.consumption(name).rest for name in needy) / self._chargers
         self._turns_s = {name: forecast.turn_s(name) / self._chargers for name in needy}

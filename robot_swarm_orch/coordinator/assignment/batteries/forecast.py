@@ -167,6 +167,21 @@ class Forecast:
         waits = len(self._state.robots) if self._is_dense else 0
         return float(routes.longest_s * use.pace * (2.0 * use.drive + waits * use.rest))
 
+    def to_vacate(self, robot: str) -> float:
+        """
+        Return what a very low robot may need to find another place to wait at.
+
+        That is 0, unless a running order leads to its place, or it has been moved off that.
+        """
+        if not self.is_very_low(robot):
+            return 0.0
+        record, place = self._state.robots[robot], self._site.place_at(self.view.node(robot))
+        name = record.parking or (place.name if place is not None else '')
+        if name and not any(order.robot != robot and name in places_left(order)
+                            for order in self.view.running()):
+            return 0.0
+        return 0.5 * self.making_way(robot)  # it does not come back
+
     def least(self, robot: str) -> float:
         """
         Return the least charge with which a robot can make way and keep half of it.
