@@ -149,6 +149,19 @@ def test_a_robot_passes_an_obstacle_that_it_no_longer_sees(kind, radius_m):
     assert approach.arrives() and approach.gap_m > 0.05
 
 
+def test_a_robot_that_only_memory_holds_beside_its_lane_says_so():
+    box = Obstacle(5.5, 0.0, 0.25, 'box')
+    approach = Approach('vlp16', 1.0, box, passing={'free_m': 1.3})
+    world = approach.world
+    assert approach.drive(lambda: abs(world.y[0]) > 0.5, 20.0)
+    world.obstacles = box, *(Obstacle(world.x[0] + 1.9, y_m, 0.3, 'pallet')
+                             for y_m in (-1.2, -0.6, 0.0, 0.6, 1.2))
+    approach.drive(for_s=3.0)
+    world.obstacles = ()
+    assert not approach.drive(lambda: world.v[0] > 0.1, 1.0)
+    assert 'remembers an obstacle' in approach.why()
+
+
 def test_after_a_start_a_robot_crosses_its_blind_zone_slowly():
     approach = Approach('vlp16', 1.0, Obstacle(9.0, 2.0, 0.1), has_driven=False)
     assert approach.drive(lambda: approach.world.x[0] > 1.3, 10.0)

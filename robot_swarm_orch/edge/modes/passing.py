@@ -2,15 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Driving beside the lane, around an obstacle. `passing/maneuver.py` decides on the path."""
 
+from cmath import rect
 from dataclasses import replace
+from typing import Optional
 
 import numpy as np
 from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.modes.lane import LaneMode, position
 from robot_swarm_orch.edge.passing.path_following import (
     base_ahead, PathFollower, point_of, stopping_room_m)
 from robot_swarm_orch.edge.passing.planning import Plan
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
+from robot_swarm_orch.edge.ranging.coverage import is_only_remembered
 from robot_swarm_orch.edge.safety import clamp, scan_detail
 from robot_swarm_orch.edge.tick.limiting import limit
 from robot_swarm_orch.edge.tick.passing import (
@@ -18,7 +22,7 @@ from robot_swarm_orch.edge.tick.passing import (
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.track.goal_regions import noise_region_m
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
-from robot_swarm_orch.types import Motion, Odometry, Reason, STANDSTILL
+from robot_swarm_orch.types import Motion, Odometry, Pose, Reason, Scan, STANDSTILL
 
 
 class PassingMode(LaneMode):
@@ -67,12 +71,20 @@ class PassingMode(LaneMode):
             tick.base = base_ahead(lane, estimate.pose, stopping_room_m(
                 lane, usable_nodes(agent), estimate, wanted, config))
         safety = limit(agent, tick, wanted)
-        gaps_m = np.abs(maneuver.surroundings.points - point_of(estimate.pose))
-        if (safety.reason == Reason.NONE and maneuver.is_obstructed and len(gaps_m)
-                and wanted.speed_mps < STILL_MPS):
-            agent.safety = replace(safety, reason=Reason.SCAN, detail=scan_detail(
-                round(max(0.0, float(gaps_m.min()) - config.footprint_radius_m), 2)))
+        if (safety.reason == Reason.NONE and wanted.speed_mps < STILL_MPS
+                and (obstacle := maneuver.nearest_obstacle(estimate.pose)) is not None):
+            agent.safety = replace(safety, reason=Reason.SCAN, detail=_obstacle_detail(
+                tick.inputs.scan, estimate.pose, obstacle, config.footprint_radius_m))
         return clamp(wanted, safety)
+
+
+def _obstacle_detail(scan: Optional[Scan], pose: Pose, obstacle: complex, radius_m: float) -> str:
+    """Return how far an obstacle is from the body, and whether the robot only remembers it."""
+    local = (obstacle - point_of(pose)) * rect(1.0, -pose.yaw_rad)
+    gap_m = round(max(0.0, abs(local) - radius_m), 2)
+    if scan is not None and is_only_remembered(scan, local):
+        return SafetyDetail.SCAN_REMEMBERED(distance_m=gap_m)
+    return scan_detail(gap_m)
 
 
 def _lane(agent: AgentState) -> WideLane:

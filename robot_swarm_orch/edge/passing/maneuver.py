@@ -97,6 +97,7 @@ class Maneuver:
         self._kept: Nodes = ()
         self._plan_s = -inf                    # when it may plan next
         self._stop_index: Optional[int] = None  # of the last free point of an obstructed path
+        self._obstructing = NO_POINTS          # the points on that path
         self._progress: Tuple[complex, float] = (complex(inf), 0.0)  # where it was, since when
         self._furthest = -inf, 0.0             # the station that a pass has reached, and when
         self._has_given_up = False
@@ -173,6 +174,13 @@ class Maneuver:
         """Return whether the robot is beside its lane without a free path."""
         return self.plan is None or self._stop_index is not None
 
+    def nearest_obstacle(self, pose: Pose) -> Optional[complex]:
+        """Return the nearest point on an obstructed path; without a path, the nearest of all."""
+        points = self.surroundings.points if self.plan is None else self._obstructing
+        if not (self.is_obstructed and len(points)):
+            return None
+        return complex(points[np.abs(points - point_of(pose)).argmin()])
+
     def look_along_lane(self, scene: Scene) -> None:
         """Request a pass if something stands on the route, or withdraw that if it has gone."""
         route, config = scene.route, scene.config
@@ -197,7 +205,7 @@ class Maneuver:
     def look_along_path(self, scene: Scene, lane: WideLane) -> None:
         """Plan again if the path is obstructed, and turn round if that does not help."""
         here, plan = point_of(scene.body.pose), self.plan
-        points = NO_POINTS if plan is None else self._on_path(scene, plan)
+        points = self._obstructing = NO_POINTS if plan is None else self._on_path(scene, plan)
         stands = self.surroundings.standing_s(scene.now_s, points) >= _STANDING_ON_PATH_S
         is_stuck = self._is_stuck(scene) or self._gets_no_further(scene, lane.station_of(here))
         if not (is_stuck or (stands or plan is None) and self._may_plan(scene)):

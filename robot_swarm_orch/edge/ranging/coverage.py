@@ -24,6 +24,7 @@ GRID_M = 0.05
 """The spacing of the places that are tested; less than `LEG_M`, so no gap falls between them."""
 
 _CORRIDOR_MAX_M = 100.0
+_SAME_SPOT_M = 0.2  # returns this near to each other are of one obstacle
 
 
 def points_at(ranges_m: np.ndarray, angles_rad: np.ndarray) -> np.ndarray:
@@ -100,6 +101,16 @@ class Coverage(NamedTuple):
 def sources_of(scan: Scan) -> Tuple[Coverage, ...]:
     """Return the coverage of each sensor that contributed to a scan."""
     return scan.sources or (Coverage.of(scan),)
+
+
+def is_only_remembered(scan: Scan, point: complex) -> bool:
+    """Return whether there are returns near a point, none of which a sensor shows now."""
+    seen = []
+    for source in sources_of(scan):
+        is_near = np.abs(source.returns() - point) < _SAME_SPOT_M
+        seen.append(is_near[is_near] if source.is_seen is None else source.is_seen[is_near])
+    is_seen = np.concatenate(seen)
+    return len(is_seen) > 0 and not is_seen.any()
 
 
 def turned_round(scan: Scan) -> Scan:

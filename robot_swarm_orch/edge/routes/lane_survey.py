@@ -7,7 +7,7 @@ from math import ceil
 from typing import Optional, Sequence
 
 import numpy as np
-from robot_swarm_orch.edge.ranging.coverage import sources_of, unseen
+from robot_swarm_orch.edge.ranging.coverage import is_only_remembered, sources_of, unseen
 from robot_swarm_orch.types import Odometry, Peer, Scan
 
 _RANGE_M = 8.0        # beyond this, small errors of the heading put returns into other lanes
@@ -57,10 +57,8 @@ class LaneSurvey:
         return complex(self._returns[inside][away_m[inside].argmin()]) if inside.any() else None
 
     def is_seen(self, spot: complex) -> bool:
-        """Return whether there is a return near a point that is not merely remembered."""
-        local = (spot - self.origin) / self._heading
-        return any((np.abs(source.returns()[... if source.is_seen is None else source.is_seen]
-                           - local) < _DETAIL_M).any() for source in sources_of(self._scan))
+        """Return whether a return of this scan is more than a remembered one."""
+        return not is_only_remembered(self._scan, (spot - self.origin) / self._heading)
 
     def is_spot_free(self, spot: complex) -> bool:
         """Return whether a point is in view, and has no return near it, not even a robot's."""
