@@ -52,6 +52,15 @@ def test_a_slow_paused_robot_may_finish_its_reserved_route():
     assert findings('drill', robot={'speed_mps': 0.2}, events=[{'at_s': 1, 'pause': 'r1'}]) == ()
 
 
+@pytest.mark.parametrize('told_at_s, is_found', [(14.0, False), (20.0, True)])
+def test_the_time_to_obey_counts_from_the_end_of_a_pause(told_at_s, is_found, monkeypatch):
+    monkeypatch.setattr(evacuation.Evacuation, '_may_go',
+                        lambda self, name: self._view.now_s > told_at_s)
+    found = findings('drill', robot={'speed_mps': 0.5},
+                     events=[{'at_s': 1, 'pause': 'r1', 'for_s': 11}])
+    assert any('r1 works on order-1' in text for text in found) == is_found
+
+
 def enrolled_at(node):
     return [{'at_s': 5, 'kill': 'r1', 'for_s': 5}, {'at_s': 9, 'clear': 'r1'},
             {'at_s': 11, 'enrol': {'robot': 'r1', 'node': node}}]

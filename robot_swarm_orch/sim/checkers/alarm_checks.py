@@ -37,6 +37,10 @@ class AlarmChecker(Checker):
         self._held.clear()
         self._idle_s.clear()
 
+    def resume(self, robot: str) -> None:
+        """Note the end of a robot's pause; only now can it be sent to a refuge."""
+        self._held.pop(robot, None)
+
     def feed(self, now_s: float, site: Site, report: Report, reserved: Collection[int],
              node: int, is_moving: bool, is_led: bool) -> None:
         """

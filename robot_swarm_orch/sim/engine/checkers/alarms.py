@@ -3,11 +3,12 @@
 """Checks the rules of fire alarms, in any run that has one."""
 
 from math import inf
-from typing import Dict
+from typing import Dict, Set
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.keeper import Keeper
+from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.checkers.alarm_checks import AlarmChecker
 from robot_swarm_orch.sim.engine.base import FleetBase
@@ -32,6 +33,7 @@ class AlarmRules(FleetChecker):
         self._fleet, self._owners = fleet, fleet.judges[NodeOwners]
         self._alarms = self.use(AlarmChecker(self._may_stay))
         self._leased_s: Dict[str, float] = {}
+        self._paused: Set[str] = set()
 
     def committed(self, commit: Commit) -> None:
         """Follow the alarms in the log."""
@@ -58,12 +60,23 @@ class AlarmRules(FleetChecker):
         if not self._alarms.areas or report is None or has_leader and outputs.report is None:
             return
         world, index = self._fleet.world, robot.index
+        node = world.site.node_near(world.x.item(index), world.y.item(index))
+        self._follow_pause(name, node)
         self._alarms.feed(
             now_s, world.site, report,
             reserved={*self._owners.nodes_of(name), *self._owners.awaited_by(name)},
-            node=world.site.node_near(world.x.item(index), world.y.item(index)),
-            is_moving=abs(world.v.item(index)) > STILL_MPS,
+            node=node, is_moving=abs(world.v.item(index)) > STILL_MPS,
             is_led=has_leader and report.mode == Mode.AUTOMATIC and not report.emergency_stop)
+
+    def _follow_pause(self, robot: str, node: int) -> None:
+        leader = self._fleet.replicas.get(self._fleet.leader() or '')
+        if leader is None:
+            return
+        if _is_paused(self._fleet.world.site, leader.state.pauses, robot, node):
+            self._paused.add(robot)
+        elif robot in self._paused:
+            self._paused.remove(robot)
+            self._alarms.resume(robot)
 
     def _may_stay(self, robot: str, node: int) -> bool:
         """Return whether the rules keep a robot where it is, or it has nowhere to go."""
@@ -72,12 +85,16 @@ class AlarmRules(FleetChecker):
         if leader is None or fleet.world.load(fleet.world.index_of[robot]).status.is_active:
             return True
         state, site = leader.state, fleet.world.site
-        pauses, order = state.pauses, state.live.get(state.robots[robot].order_id)
-        paused_areas = filter(None, (part_named(name, site) for name in pauses.areas))
-        return (pauses.holds(robot) or robot in pauses.newcomers
-                or any(node in area.nodes for area in paused_areas)
+        order = state.live.get(state.robots[robot].order_id)
+        return (_is_paused(site, state.pauses, robot, node)
                 or order is not None and order.state in saga.IN_DOUBT
                 or not _has_way_out(site, state.keeper, robot, node))
+
+
+def _is_paused(site: Site, pauses: Pauses, robot: str, node: int) -> bool:
+    paused_areas = filter(None, (part_named(name, site) for name in pauses.areas))
+    return (pauses.holds(robot) or robot in pauses.newcomers
+            or any(node in area.nodes for area in paused_areas))
 
 
 def _has_way_out(site: Site, keeper: Keeper, robot: str, start: int) -> bool:
