@@ -49,6 +49,7 @@ class Forecast:
         self._routes_due_s = -inf
         self._to_charger: Dict[str, float] = {}
         self._chargers_of: Dict[str, Sequence[str]] = {}
+        self._heading_for: Dict[str, Set[str]] = {}
         self._queue_s = 0.0
         self._queue_due_s = -inf
         self._clearing_s: Dict[str, float] = {}
@@ -61,6 +62,7 @@ class Forecast:
     def update(self) -> None:
         """Begin a decision, and estimate the queue at the chargers."""
         self._to_charger, self._chargers_of, self._is_dense = {}, {}, self.view.is_dense
+        self._heading_for = {}
         if self.view.now_s >= self._queue_due_s and self.chargers:
             self._queue_due_s = self.view.now_s + _QUEUE_PERIOD_S
             low = [name for name in self._state.robots if name not in self.view.out_of_service
@@ -171,16 +173,23 @@ class Forecast:
         """
         Return what a very low robot may need to find another place to wait at.
 
-        That is 0, unless a running order leads to its place, or it has been moved off that.
+        That is 0 if no order runs, or if the robot has a place to which none leads.
         """
-        if not self.is_very_low(robot):
+        if not (self.view.running() and self.is_very_low(robot)):
             return 0.0
         record, place = self._state.robots[robot], self._site.place_at(self.view.node(robot))
         name = record.parking or (place.name if place is not None else '')
-        if name and not any(order.robot != robot and name in places_left(order)
-                            for order in self.view.running()):
+        if name and not self._robots_heading_for(name) - {robot}:
             return 0.0
         return 0.5 * self.making_way(robot)  # it does not come back
+
+    def _robots_heading_for(self, place: str) -> Set[str]:
+        """Return the robots whose order still leads to a place."""
+        if not self._heading_for:
+            for order in self.view.running():
+                for name in places_left(order):
+                    self._heading_for.setdefault(name, set()).add(order.robot)
+        return self._heading_for.get(place, set())
 
     def least(self, robot: str) -> float:
         """
