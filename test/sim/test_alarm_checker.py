@@ -61,6 +61,16 @@ def test_the_time_to_obey_counts_from_the_end_of_a_pause(told_at_s, is_found, mo
     assert any('r1 works on order-1' in text for text in found) == is_found
 
 
+def test_a_robot_that_is_paused_in_a_lift_may_leave_it():
+    site = {'nodes': {'a': [0, 0], 'down': [2, 0], 'up': [2, 10], 'b': [0, 10], 'c': [-2, 10],
+                      'd': [-4, 10]},
+            'edges': [['a', 'down'], ['up', 'b'], ['b', 'c'], ['c', 'd']],
+            'places': {'p0': ['parking', 'a'], 'p6': ['parking', 'd']},
+            'devices': {'lift': {'kind': 'lift', 'opens_s': 1, 'rides_s': 8,
+                                 'nodes': {'ground': 'down', 'first': 'up'}}}}
+    assert findings('drill', site=site, events=[{'at_s': 3.5, 'pause': 'r1'}]) == ()
+
+
 def enrolled_at(node):
     return [{'at_s': 5, 'kill': 'r1', 'for_s': 5}, {'at_s': 9, 'clear': 'r1'},
             {'at_s': 11, 'enrol': {'robot': 'r1', 'node': node}}]

@@ -64,6 +64,8 @@ class AlarmChecker(Checker):
             return
         since_s, command, had = self._held.get(robot) or (
             now_s, report.command_seq, frozenset(reserved))
+        if any(site.guards[one].is_lift for one in reserved if one in site.guards):
+            had = had.union(reserved)  # the way out of a lift is granted to a paused robot too
         self._held[robot] = since_s, report.command_seq, had
         # A robot whose reserved route ends in a refuge drives there, also if that was its goal.
         has_refuge = report.goal in site.refuges and report.goal in reserved

@@ -72,7 +72,8 @@ class AlarmRules(FleetChecker):
         leader = self._fleet.replicas.get(self._fleet.leader() or '')
         if leader is None:
             return
-        if _is_paused(self._fleet.world.site, leader.state.pauses, robot, node):
+        nodes = {node, *self._owners.nodes_of(robot)}
+        if _is_paused(self._fleet.world.site, leader.state.pauses, robot, nodes):
             self._paused.add(robot)
         elif robot in self._paused:
             self._paused.remove(robot)
@@ -86,15 +87,15 @@ class AlarmRules(FleetChecker):
             return True
         state, site = leader.state, fleet.world.site
         order = state.live.get(state.robots[robot].order_id)
-        return (_is_paused(site, state.pauses, robot, node)
+        return (_is_paused(site, state.pauses, robot, {node})
                 or order is not None and order.state in saga.IN_DOUBT
                 or not _has_way_out(site, state.keeper, robot, node))
 
 
-def _is_paused(site: Site, pauses: Pauses, robot: str, node: int) -> bool:
+def _is_paused(site: Site, pauses: Pauses, robot: str, nodes: Set[int]) -> bool:
     paused_areas = filter(None, (part_named(name, site) for name in pauses.areas))
     return (pauses.holds(robot) or robot in pauses.newcomers
-            or any(node in area.nodes for area in paused_areas))
+            or any(not nodes.isdisjoint(area.nodes) for area in paused_areas))
 
 
 def _has_way_out(site: Site, keeper: Keeper, robot: str, start: int) -> bool:
