@@ -47,6 +47,8 @@ _STANDS_MPS, _PASS_M = 0.03, 0.3
 _CREEP_MPS = 0.02
 # A standing robot can hinder a neighbor whose body is within this distance of its own [m].
 _HINDERS_M = 1.0
+# A neighbor's last state may be this old when messages get lost [s].
+_STATE_AGE_S = 0.5
 _NO_DOORS = np.empty((9, 0))
 
 
@@ -269,7 +271,7 @@ class FreeFloor:
         """
         zone = self.zone_of(track)
         rests = (self._resting.is_due(now_s, body.pose, base, safety.stopped)
-                 and self._hinders(zone, body))
+                 and self._hinders(zone, body, base.is_lane))
         if rests:
             self.guarantee.renew(now_s, body)
         if safety.stopped:
@@ -295,11 +297,15 @@ class FreeFloor:
                 wish = toward(body.pose, *point, avoider.robot_config)
         return avoider.velocity(body, wish, around, now_s)
 
-    def _hinders(self, zone, body: Odometry) -> bool:
+    def _hinders(self, zone, body: Odometry, is_in_entrance: bool) -> bool:
         """Return whether a neighbor is so near that this robot could hold it up."""
+        config, within_m = self._avoiders[zone.name].robot_config, _HINDERS_M
+        if is_in_entrance:  # two that cannot swerve: as far as the gate looks, ahead and aside
+            within_m = max(within_m, 2.0 * stop_distance_m(
+                config.speed_mps, _STATE_AGE_S + config.react_s, config.brake_mps2))
         table = _Around(self._robot, self.company.neighbours(zone), _NO_DOORS).table
         apart_m = np.hypot(table[X] - body.pose.x_m, table[Y] - body.pose.y_m) - table[RADIUS]
-        return bool((apart_m < self._gap_m + body.pose_error_m + _HINDERS_M).any())
+        return bool((apart_m < self._gap_m + body.pose_error_m + within_m).any())
 
     def _waypoint(self, zone, pose, target, table, gap_m):
         """
