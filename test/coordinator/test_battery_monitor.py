@@ -81,6 +81,27 @@ def test_consumption_and_pace_are_learnt(shown, factor, speed_mps, pace):
     assert meter.consumption.drive == pytest.approx(factor * assumed.drive, rel=0.1)
 
 
+def pace_after(site, speed_mps, yaw_rate_radps):
+    meter = ConsumptionMeter(configured(RobotConfig()), 1.5)
+    for tick in range(50):
+        pose = Pose(0.0, 0.0, 0.2 * tick * yaw_rate_radps)
+        meter.receive(0.2 * tick, Report('r', 1, 1, Mode.AUTOMATIC, 0, (0, 1, 2), (), pose,
+                                         speed_mps, battery=0.9), site, False)
+    return meter.consumption.pace
+
+
+def test_a_steady_speed_in_corners_is_not_taken_for_the_top_speed():
+    assert pace_after(SITE, 0.5, 0.0) == pytest.approx(3.0)
+    assert pace_after(SITE, 0.5, 0.8) == 1.0
+
+
+def test_a_speed_limit_ahead_does_not_make_a_robot_count_as_fast():
+    site = load_site({'nodes': {'a': [0, 0], 'b': [9, 0], 'c': [12, 0]},
+                      'edges': [['a', 'b'], ['b', 'c', 'both', 0.3]]})
+    assert pace_after(site, 1.4, 0.0) == 1.0
+    assert pace_after(site, 6.0, 0.0) == pytest.approx(0.5)
+
+
 def test_a_route_costs_what_it_takes_to_drive_and_not_the_straight_line():
     planner = Planner(SITE, RobotConfig())
     routes, (a, b, c, d) = RouteCosts(planner), map(SITE.node_named, 'abcd')

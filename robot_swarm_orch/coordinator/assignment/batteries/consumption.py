@@ -12,6 +12,7 @@ from math import inf, isnan, nan, sqrt
 from typing import NamedTuple, Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Report
 
@@ -29,6 +30,7 @@ _RISE = 0.025          # a larger rise is charging, not noise
 _GAP_S = 10.0          # after a longer silence, it is unknown what the robot did
 _TURN_RAD = 0.03
 _STEADY = 0.01         # relative change of speed between two reports of a cruising robot
+_STRAIGHT_RADPS = 0.1  # slower turns only keep a robot on its lane
 _CRUISE_S = 3.0        # time at steady speeds after which the fastest counts as the top speed
 _SAME_PACE = 1.25      # a smaller difference from the configured speed is covered by the margin
 
@@ -151,13 +153,22 @@ class ConsumptionMeter:
             return
         # On short lanes only a crawl is steady, but a robot is no slower than it was seen to be.
         self._slowness = min(self._slowness, max(1.0, self._speed_mps / speed_mps))
-        if abs(speed_mps - abs(last.speed_mps)) <= _STEADY * speed_mps:
+        if _is_cruising(last, report, gap_s):
+            # A limit on any lane that it holds may explain its speed, but never makes it fast.
             limits = [site.speed_mps(*lane) for lane in zip(report.held, report.held[1:])]
-            self._slowness = min(self._slowness, min([self._speed_mps, *limits]) / speed_mps
-                                 if speed_mps < self._speed_mps else self._speed_mps / speed_mps)
+            expected_mps = min(self._speed_mps, max(speed_mps, min(limits, default=inf)))
+            self._slowness = min(self._slowness, expected_mps / speed_mps)
             self._cruise_s += gap_s
         if self._cruise_s >= _CRUISE_S:
             self.consumption = self.consumption._replace(pace=_pace(self._slowness))
+
+
+def _is_cruising(last: Report, report: Report, gap_s: float) -> bool:
+    """Return whether a robot drives straight at a steady speed; in a corner it is slower."""
+    speed_mps = abs(report.speed_mps)
+    turned_rad = abs(wrap_rad(report.pose.yaw_rad - last.pose.yaw_rad))
+    return (abs(speed_mps - abs(last.speed_mps)) <= _STEADY * speed_mps
+            and turned_rad <= _TURN_RAD + _STRAIGHT_RADPS * gap_s)
 
 
 def _pace(slowness: float) -> float:
