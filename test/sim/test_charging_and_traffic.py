@@ -59,6 +59,16 @@ def test_low_vehicles_that_share_a_limited_area_do_not_run_empty(seed):
     passed({**with_energy_conflicts(generate(seed)).scenario, 'checks': 'liveness'})
 
 
+def test_on_a_crowded_site_a_very_low_robot_sets_out_while_its_charger_is_in_use():
+    run = Run(load_scenario(with_energy_conflicts(generate(17408168)).scenario))
+    fleet = run.fleet
+    run.advance(10.0)
+    chargers = {fleet.world.site.places[name].node for name in fleet.world.site.chargers}
+    reports = [robot.report for robot in fleet.robots.values()]
+    assert all(report.battery < 0.5 for report in reports if report.held[0] in chargers)
+    assert any(report.goal in chargers and report.battery < 0.15 for report in reports)
+
+
 @pytest.mark.parametrize('name', ['charger_needed_to_pass',
                                   pytest.param('two_low_robots', marks=ROTATION)])
 def test_orders_are_done_without_a_schedule(name):

@@ -430,8 +430,7 @@ class _DenseRound(_Round):
             holder = self._holders.get(charger, '')
             if holder not in self._plan.busy or holder in driving:
                 return [charger]
-            is_on_reserve = battery(robot) < self._config.battery_reserve
-            if is_on_reserve and battery(holder) >= self._config.charge_below:
+            if forecast.is_very_low(robot) and battery(holder) >= self._config.charge_below:
                 return [charger]  # the holder goes on charging until this robot gets there
             if forecast.turn_s(holder) * self._view.consumption(robot).rest < _CHEAP_WAIT:
                 break
