@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Driving beside the lane, around an obstacle. `passing/maneuver.py` decides on the path."""
 
-from cmath import rect
 from dataclasses import replace
 from typing import Optional
 
@@ -13,8 +12,8 @@ from robot_swarm_orch.edge.modes.lane import LaneMode, position
 from robot_swarm_orch.edge.passing.path_following import (
     base_ahead, PathFollower, point_of, stopping_room_m)
 from robot_swarm_orch.edge.passing.planning import Plan
+from robot_swarm_orch.edge.passing.surroundings import is_out_of_view
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
-from robot_swarm_orch.edge.ranging.coverage import is_only_remembered
 from robot_swarm_orch.edge.safety import clamp, scan_detail
 from robot_swarm_orch.edge.tick.limiting import limit
 from robot_swarm_orch.edge.tick.passing import (
@@ -80,9 +79,8 @@ class PassingMode(LaneMode):
 
 def _obstacle_detail(scan: Optional[Scan], pose: Pose, obstacle: complex, radius_m: float) -> str:
     """Return how far an obstacle is from the body, and whether the robot only remembers it."""
-    local = (obstacle - point_of(pose)) * rect(1.0, -pose.yaw_rad)
-    gap_m = round(max(0.0, abs(local) - radius_m), 2)
-    if scan is not None and is_only_remembered(scan, local):
+    gap_m = round(max(0.0, abs(obstacle - point_of(pose)) - radius_m), 2)
+    if scan is not None and is_out_of_view(scan, pose, obstacle):
         return SafetyDetail.SCAN_REMEMBERED(distance_m=gap_m)
     return scan_detail(gap_m)
 

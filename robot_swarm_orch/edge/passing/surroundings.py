@@ -8,8 +8,8 @@ from typing import Iterable, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.edge.passing.path_search import distances_m
-from robot_swarm_orch.edge.ranging.coverage import GRID_M, points_at, unseen
-from robot_swarm_orch.types import Odometry, Peer, Scan, Sight
+from robot_swarm_orch.edge.ranging.coverage import GRID_M, is_only_remembered, points_at, unseen
+from robot_swarm_orch.types import Odometry, Peer, Pose, Scan, Sight
 
 NO_POINTS: np.ndarray = np.zeros(0, complex)
 
@@ -36,6 +36,12 @@ def sensed_points(body: Odometry, scan: Scan, sight: Optional[Sight],
         points = np.concatenate((points, [complex(*xy) for xy in sight.obstacles],
                                  *(complex(*xy) + _PERSON for xy in sight.people)))
     return points[np.isfinite(points)] if len(points) else NO_POINTS
+
+
+def is_out_of_view(scan: Scan, pose: Pose, point: complex) -> bool:
+    """Return whether a standing robot has an obstacle point only from its sensors' memory."""
+    local = (point - complex(pose.x_m, pose.y_m)) * rect(1.0, -pose.yaw_rad)
+    return is_only_remembered(scan, local)
 
 
 def peer_reach_m(peer: Peer) -> float:
