@@ -86,6 +86,8 @@ class Maneuver:
     on them. plan: the one that it follows there; None until it has found one.
     """
 
+    _obstructing = NO_POINTS  # the points on an obstructed path; recordings of 0.4.0 lack them
+
     def __init__(self) -> None:
         """Start on the lane."""
         self.surroundings = Surroundings()
@@ -97,7 +99,6 @@ class Maneuver:
         self._kept: Nodes = ()
         self._plan_s = -inf                    # when it may plan next
         self._stop_index: Optional[int] = None  # of the last free point of an obstructed path
-        self._obstructing = NO_POINTS          # the points on that path
         self._progress: Tuple[complex, float] = (complex(inf), 0.0)  # where it was, since when
         self._furthest = -inf, 0.0             # the station that a pass has reached, and when
         self._has_given_up = False
