@@ -4,7 +4,8 @@
 Checks that no order waits for a person without being on the operator's list.
 
 It reads no reason. While nobody touches the fleet, it watches whether anything still happens. An
-order that is open and not listed after a minute in which nothing did will not end by itself.
+order that is open and not listed after a minute in which nothing did, and in which no robot waited
+for a known time, will not end by itself.
 """
 
 from math import dist
@@ -38,17 +39,19 @@ class AttentionChecker(Checker):
         self.unlisted: Sequence[str] = ()
 
     def feed(self, time_s: float, stages: Mapping[str, Hashable], listed: Collection[str],
-             bodies: Sequence[Body], later: Collection[str] = ()) -> None:
+             bodies: Sequence[Body], later: Collection[str] = (),
+             is_timed: bool = False) -> None:
         """
         Take the open orders, each with how far it is, and those on the list.
 
         later: orders that may be waiting for a later time. Work on them is progress too.
+        is_timed: whether a robot stands until a time that has not come yet.
         """
         if not self._bodies:  # later repetitions of a schedule would never let the fleet rest
             self._orders = set(stages)
             self._due = self._orders.difference(later)
         reached = {(name, stages.get(name)) for name in self._orders}
-        if not reached <= self._seen or self._have_advanced(bodies) or not self._seen:
+        if not reached <= self._seen or self._have_advanced(bodies) or not self._seen or is_timed:
             self._progress_s = time_s
         self._seen |= reached
         self._bodies = {**dict(enumerate(bodies)), **self._bodies}

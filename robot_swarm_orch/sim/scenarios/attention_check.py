@@ -2,16 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Leaves the fleet alone before and after the clean-up, and checks the operator's list then."""
 
-from typing import Callable, Optional, Sequence, Set
+from typing import Callable, Dict, Optional, Sequence, Set
 
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.operations.attention.listing import rows_of
 from robot_swarm_orch.sim.checkers.attention_checks import AttentionChecker, Body
 from robot_swarm_orch.sim.engine.participants import Observer
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.stall_check import Ending
+from robot_swarm_orch.types import OrderKind
 from robot_swarm_orch.util.documents import Document
 
 HANDS_OFF_MAX_S = 300.0
@@ -27,6 +29,7 @@ class HandsOff:
         """Begin at some time."""
         self._fleet, self._start_s, self._round_s = fleet, start_s, start_s + _ROUND_S
         self.checker, self.is_over = AttentionChecker(start_s), False
+        self._charges_s: Dict[str, float] = {}  # order -> since when its robot charges
 
     def observe(self) -> None:
         """Look at the list and the fleet, once a round."""
@@ -40,9 +43,24 @@ class HandsOff:
                 {order for row in rows_of(fleet.picture()) for order in row.orders},
                 [Body((world.x[robot.index], world.y[robot.index]), world.battery[robot.index],
                       state.robots[name].order_id if name in state.robots else '')
-                 for name, robot in fleet.robots.items()], later)
+                 for name, robot in fleet.robots.items()], later, self._is_timed(leader))
             self.is_over = not self.checker.unlisted or bool(self.checker.violations)
         self.is_over |= fleet.now_s > self._start_s + HANDS_OFF_MAX_S
+
+    def _is_timed(self, leader: Replica) -> bool:
+        """
+        Return whether a robot stays for an appointment, or has yet to charge for the usual time.
+
+        A vehicle that reports only two levels counts as full after that time, even if it was.
+        """
+        now_s, state = self._fleet.now_s, leader.state
+        self._charges_s = {
+            name: self._charges_s.get(name, now_s) for name, order in state.live.items()
+            if order.leg_kind == OrderKind.CHARGE and order.state == State.WORKING}
+        charge_s = 3600.0 * self._fleet.options.world.charge_hours
+        return any(now_s < since_s + charge_s for since_s in self._charges_s.values()) or any(
+            order.state == State.DONE and now_s < order.appointment_s
+            for order in state.ended.newest())
 
 
 def _for_later(leader: Replica, now_s: float) -> Set[str]:
