@@ -61,6 +61,20 @@ def test_a_robot_that_is_low_goes_to_the_nearest_charger_and_a_full_or_unknown_o
     assert ways_s[charger] == min(ways_s.values())
 
 
+@pytest.mark.parametrize('target, leaving', [(0.703, {}), (0.9, {'r0': 'r1'})])
+def test_a_robot_that_is_about_to_have_enough_for_its_order_keeps_its_charger(target, leaving):
+    site = load_site({
+        'name': 'corridor', 'edges': [['charger', 'a'], ['a', 'park']],
+        'nodes': {'charger': [0, 0], 'a': [9, 0], 'park': [9, 3]},
+        'places': {'charger': ['charger', 'charger'], 'park': ['parking', 'park']}})
+    view = View(site, [site.node_named('charger'), site.node_named('park')], [0.7, 0.05],
+                RobotConfig(battery_drive_h=2.0))
+    view.state.robots['r0'].parking = 'charger'
+    forecast = Forecast(view)
+    forecast.update()
+    assert plan_charging(forecast, ['r0', 'r1'], {'r0': target}).leaving == leaving
+
+
 def test_one_that_has_enough_makes_room_for_one_that_is_low_and_one_that_has_not_stays():
     site = hall()
     at = [site.places[name].node for name in site.chargers]

@@ -219,9 +219,13 @@ class _Round:
     def _is_kept(self, charger: str) -> bool:
         return any(record.parking == charger for record in self._state.robots.values())
 
-    def _has_enough(self, robot: str) -> bool:
+    def _missing(self, robot: str) -> float:
+        """Return what a robot lacks for `charge_enough`, or for the order that it charges for."""
         enough = max(self._config.charge_enough, self._targets.get(robot, 0.0))
-        return not self._view.battery(robot) < enough or self._forecast.is_full(robot)
+        return float(enough - self._view.battery(robot))
+
+    def _has_enough(self, robot: str) -> bool:
+        return not self._missing(robot) > 0.0 or self._forecast.is_full(robot)
 
     def _is_low(self, robot: str, low: float) -> bool:
         forecast = self._forecast
@@ -335,8 +339,7 @@ class _Round:
 
     def _is_about_to_leave(self, holder: str) -> bool:
         """Return whether a robot has enough sooner than it could come back for a second turn."""
-        charging_s = self._forecast.turn_s(holder) - SWAP_S
-        return 0.0 < charging_s <= SWAP_S
+        return 0.0 < self._missing(holder) / self._forecast.charge_rate(holder) <= SWAP_S
 
     @cached_property
     def _charging_by_order(self) -> Dict[str, str]:
