@@ -26,7 +26,8 @@ BY_OPERATOR = Bar.PAUSED, Bar.MANUAL, Bar.STOPPED, Bar.ALARM
 _ID_MAX, _AGAIN = 56, '-again'
 # One closure or pause causes these at many places, or for many robots.
 _WIDE = (OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF, OrderReason.WORKED_ON_BEFORE)
-_NEVER_ABLE = (Bar.TOO_HEAVY, Bar.LACKS_TOOLS, Bar.OUT_OF_REACH, Bar.NOT_ALLOWED, Bar.NO_ROUTE)
+_NEVER_ABLE = (Bar.TOO_HEAVY, Bar.LACKS_TOOLS, Bar.OUT_OF_REACH, Bar.NOT_ALLOWED, Bar.NO_ROUTE,
+               Bar.BEYOND_RANGE)
 
 
 @dataclass(frozen=True)

@@ -64,6 +64,8 @@ class Bar(ReasonTable):
                      'have no responding payload device')
     TOO_HEAVY = _bar(PERSON, ERROR, 'cannot carry {mass_kg:g} kg', 'cannot carry {mass_kg:g} kg')
     LACKS_TOOLS = _bar(PERSON, ERROR, 'lacks the tools ({tools})', 'lack the tools ({tools})')
+    BEYOND_RANGE = _bar(PERSON, ERROR, 'needs more than a full battery',
+                        'need more than a full battery')
 
 
 class Clause(ReasonTable):

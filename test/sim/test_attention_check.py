@@ -10,7 +10,7 @@ from robot_swarm_orch.sim.checkers.attention_checks import AttentionChecker, Bod
 from robot_swarm_orch.sim.scenarios import clean_up, load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.generator import PERIODS
-from robot_swarm_orch.sim.verification.random_operator.trial import record
+from robot_swarm_orch.sim.verification.random_operator.trial import record, run_operator_seed
 
 BURIED = {
     'site': {'name': 'lane', 'nodes': {'a': [0, 0], 'd': [0, 3], 'l1': [4, 0], 'l2': [7, 0]},
@@ -77,6 +77,41 @@ def test_an_order_is_listed_whose_charger_a_paused_robot_stands_on(named):
     assert 'r1 is paused' in row.text
 
 
+WITH_CHARGER = {**BURIED['site'], 'deep_lanes': {},
+                'places': {'dock': ['station', 'd'], 'plug': ['charger', 'l2']}}
+
+
+@pytest.mark.tier('commit')
+def test_an_order_beyond_a_full_battery_is_listed_while_another_robot_charges():
+    site = {**WITH_CHARGER, 'nodes': {**WITH_CHARGER['nodes'], 'far': [-400, 0]},
+            'edges': [*WITH_CHARGER['edges'], ['a', 'far']],
+            'places': {**WITH_CHARGER['places'], 'yard': ['station', 'far']}}
+    run = Run(load_scenario({
+        'site': site, 'robot': {'battery_drive_h': 0.03}, 'step_s': 0.1,
+        'robots': {'r1': {'at': 'plug', 'battery': 0.2}, 'r2': {'at': 'dock', 'battery': 0.9}},
+        'orders': [{'order_id': 'trip', 'kind': 'go', 'drop': 'yard', 'at_s': 2}]}))
+    run.advance(16)
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'trip' in row.orders]
+    assert '2 need more than a full battery' in row.text
+
+
+@pytest.mark.tier('commit')
+def test_a_charge_order_names_its_busy_robot_and_not_a_charger_that_would_be_vacated():
+    run = Run(load_scenario({
+        'site': WITH_CHARGER, 'robots': {'r1': {'at': 'plug'}, 'r2': {'at': 'dock'}},
+        'step_s': 0.1, 'orders': [
+            {'order_id': 'first', 'kind': 'go', 'drop': 'dock', 'robot': 'r2', 'confirm': {}},
+            {'order_id': 'fill', 'kind': 'charge', 'robot': 'r2', 'at_s': 2}]}))
+    run.advance(5)
+    assert 'r2 is busy' in run.fleet.leading_replica().waiting_reason('fill')
+
+
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('seed', [18101059, 18101069], ids=['appointment', 'two_battery_levels'])
+def test_an_order_need_not_be_listed_while_its_robot_waits_for_a_known_time(seed):
+    assert run_operator_seed(seed, 0, storage=None).explanation == ''
+
+
 @pytest.mark.tier('commit')
 def test_an_alarm_lists_an_order_that_is_held_for_one_which_has_ended():
     """No order is looked at again during an alarm, so its reason stays."""
@@ -89,6 +124,24 @@ def test_an_alarm_lists_an_order_that_is_held_for_one_which_has_ended():
         'events': [{'at_s': 4, 'send': {'alarm': {'text': 'fire'}}},
                    {'at_s': 5, 'send': {'cancel': {'order_id': 'first'}}}]}))
     run.advance(20)
+    assert 'order first' in run.fleet.leading_replica().state.live['held'].reason
+    assert 'order first' not in run.fleet.leading_replica().waiting_reason('held')
+    assert any('held' in row.orders for row in rows_of(run.fleet.picture()))
+
+
+@pytest.mark.tier('commit')
+def test_an_order_that_is_held_for_one_which_has_ended_is_listed_while_no_robot_works():
+    site = {**BURIED['site'], 'deep_lanes': {}}
+    fetch = {'kind': 'move', 'pick': 'L1', 'drop': 'dock', 'load_id': 'P', 'at_s': 2}
+    run = Run(load_scenario({
+        'site': site, 'robots': {'r1': {'at': 'dock'}, 'r2': {'at': 'a'}}, 'step_s': 0.1,
+        'pallets': {'stock': {'L1': 'P'}},
+        'orders': [{**fetch, 'order_id': 'first', 'robot': 'r1'},
+                   {**fetch, 'order_id': 'held', 'at_s': 3}],
+        'events': [{'at_s': 1, 'block': 'L2'}, {'at_s': 4, 'kill': 'r2'},
+                   {'at_s': 6, 'kill': 'r1'},
+                   {'at_s': 15, 'send': {'cancel': {'order_id': 'first'}}}]}))
+    run.advance(40)
     assert 'order first' in run.fleet.leading_replica().state.live['held'].reason
     assert 'order first' not in run.fleet.leading_replica().waiting_reason('held')
     assert any('held' in row.orders for row in rows_of(run.fleet.picture()))

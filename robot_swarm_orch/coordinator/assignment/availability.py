@@ -255,6 +255,11 @@ class Availability(RobotFacts):
             self._regions = sorted(found.values(), key=len, reverse=True)
         return self._regions
 
+    @property
+    def is_reach_unknown(self) -> bool:
+        """Return whether it matters which robot takes an order, and none is working."""
+        return not (self.is_uniform or self.regions())
+
     # Reasons
 
     def has_route(self, robot: str, place: str, after: Optional[str] = None,

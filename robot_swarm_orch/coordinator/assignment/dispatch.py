@@ -13,6 +13,7 @@ from typing import Collection, Dict, List, Optional, Sequence, Tuple, Type
 
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.order_places import why_failed
 from robot_swarm_orch.coordinator.assignment.order_starts import Command
 from robot_swarm_orch.coordinator.assignment.outlook import Outlook
@@ -154,19 +155,21 @@ class Dispatch:
         """
         Return whether an order waits for the reason with which it was held.
 
-        An alarm for the whole site stops the rounds, so what would have passed waits for that.
+        Held orders are not checked during an alarm for the whole site, or while no robot works.
+        What would have passed then waits for that.
         """
-        return bool(order.held_ms) and not (
-            self._state.alarms.is_site_wide and not as_reason(order.reason).needing_person())
+        if not order.held_ms:
+            return False
+        is_unchecked = self._state.alarms.is_site_wide or self._view.is_reach_unknown
+        return not is_unchecked or bool(as_reason(order.reason).needing_person())
 
     def _why_waits(self, order: OrderRecord, last_reason: str, now: bool) -> str:
         fleet, order_id, backlog = self.fleet, order.order_id, self.fleet.queue.backlog
         if not_yet := fleet.queue.later.why_not(order):
             return not_yet
-        if now and (why := fleet.places.why_not(order)) and not as_reason(why).part(
-                OrderReason.DIG_PLANNED, OrderReason.DUG_AWAY):  # once it has its turn
-            return OrderReason.NO_PLACE(why=why)
         lane = fleet.starts.lane_of(order)
+        if now and (why := fleet.places.why_not(order)) and not self._is_cleared(why, lane):
+            return OrderReason.NO_PLACE(why=why)
         if now and (why := self._why_held_back(order)) and not fleet.rules.who_could(lane, False):
             return OrderReason.HELD_BACK(why=why)
         robots = fleet.rules.who_could(lane, now)
@@ -176,6 +179,13 @@ class Dispatch:
         ahead = backlog.ahead_of(order_id, self._state.time_ms, self._view.parts.ros_time()) if (
             now and order_id in backlog) else ()
         return bars.in_context(robots, last_reason, *ahead)
+
+    def _is_cleared(self, why_no_place: str, lane: Lane) -> bool:
+        """Return whether a place is made usable once the order has its turn and a robot."""
+        reason = as_reason(why_no_place)
+        if reason.part(OrderReason.NO_CHARGER, OrderReason.CHARGER_IN_USE):
+            return self.fleet.rules.who_could(lane, True).code is not OrderReason.CAN_TAKE
+        return bool(reason.part(OrderReason.DIG_PLANNED, OrderReason.DUG_AWAY))
 
     def _why_held_back(self, order: OrderRecord) -> Optional[str]:
         early = (OrderReason.EARLY(robot=name) for name, (order_id, _)

@@ -108,9 +108,21 @@ class Eligibility:
             return bar
         robot = self.for_orders(self.candidate(name))
         bar = robot.why_not(lane) or self._why_no_route(name, lane)
-        if bar is None and not robot.lasts(self.to_goal_s(name, lane), lane):
-            bar = Bar.CHARGING if name in self._charging.plan.busy else Bar.LOW_BATTERY
-        return bar
+        if bar is not None or robot.lasts(self.to_goal_s(name, lane), lane):
+            return bar
+        if not self._lasts_when_full(robot, lane):
+            return Bar.BEYOND_RANGE
+        return Bar.CHARGING if name in self._charging.plan.busy else Bar.LOW_BATTERY
+
+    def _lasts_when_full(self, robot: Candidate, lane: Lane) -> bool:
+        """Return whether a robot could do a lane's orders if it set out full from a charger."""
+        forecast, routes = self._forecast, self._view.parts.travel.routes
+        full = robot._replace(range_s=forecast.range_s(robot.name, 1.0), is_full=True)
+        if robot.is_cut_off or full.lasts(routes.longest_s, lane):  # so no route is searched
+            return True
+        goals, chargers = lane.goals(self._pick_nodes), list(forecast.node_at.values())
+        way_s = float(routes.to(*goals)[chargers].min()) if goals else 0.0
+        return way_s + lane.tail_s == inf or full.lasts(way_s, lane)  # inf: a route is closed
 
     def _lacks_only_reach(self, name: str) -> bool:
         """Return whether a robot can drive everywhere, so that only a height can bar a place."""

@@ -40,6 +40,8 @@ def _advice(group: OrderGroup, why: Reason) -> str:
                 'recover it')
     if why.part(Bar.CHARGING, Bar.LOW_BATTERY):
         return 'check that a charger is free and reachable, and that a full battery is enough'
+    if why.part(Bar.BEYOND_RANGE):
+        return 'add a charger near its places, or cancel the order'
     if why.part(Bar.TOO_HEAVY, Bar.LACKS_TOOLS, Bar.OUT_OF_REACH, Bar.NOT_ALLOWED):
         return 'bring in a robot that can do it, or cancel the order'
     held = why.part(*_ADVICE)

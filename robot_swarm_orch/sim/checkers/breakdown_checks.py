@@ -23,7 +23,8 @@ _GIVEN_UP = (OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
 # Reasons that state a cause without naming the robot or the place.
 _OF_DEAD_ROBOTS = (OrderReason.LOST, OrderReason.OFFLINE)
 _OF_CLOSURES = (OrderReason.PLACE_CUT_OFF, StallCause.CLOSED)
-_OF_VERDICT = {Verdict.LOW_BATTERY: OrderReason.LOW_BATTERY, Verdict.NO_ROOM: StallCause.NO_ROOM}
+_OF_VERDICT = {Verdict.LOW_BATTERY: (OrderReason.LOW_BATTERY, OrderReason.BEYOND_RANGE),
+               Verdict.NO_ROOM: (StallCause.NO_ROOM,)}
 
 
 class OrderFacts(NamedTuple):
@@ -46,7 +47,7 @@ def explanation_flaw(answer: Answer, floor: Floor, job: Job) -> str:
     culprits = floor.culprits(job)
     codes = (*(_OF_CLOSURES if culprits & floor.closed else ()),
              *(_OF_DEAD_ROBOTS if culprits - floor.closed else ()),
-             _OF_VERDICT.get(floor.verdict(job)))
+             *_OF_VERDICT.get(floor.verdict(job), ()))
     return '' if any(part.code in codes or culprits & {who, *_names_in(part)}
                      for who, part in parts) else 'no_cause'
 

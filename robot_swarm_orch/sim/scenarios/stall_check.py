@@ -27,7 +27,8 @@ _FIRST_S = 0.1  # after the operator's last events
 _ROUND_S = 1.0
 _QUIET_ROUNDS = 3
 _LASTING_BARS = (Bar.NO_ROBOTS, Bar.NOT_ENROLLED, Bar.APPOINTMENT, Bar.LOW_BATTERY,
-                 Bar.NOT_ALLOWED, Bar.OUT_OF_REACH, Bar.TOO_HEAVY, Bar.LACKS_TOOLS)
+                 Bar.NOT_ALLOWED, Bar.OUT_OF_REACH, Bar.TOO_HEAVY, Bar.LACKS_TOOLS,
+                 Bar.BEYOND_RANGE)
 # These only frame a cause, or name one that the clean-up removes.
 _NO_EXCUSES = (OrderReason.NO_PLACE, OrderReason.GROUP_UNUSABLE, OrderReason.BESIDES,
                OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF, OrderReason.ROBOT_CUT_OFF,

@@ -58,8 +58,7 @@ class _Offers:
     def check_held(self) -> Proposals:
         """Offer the held orders that could begin now; return events about the others."""
         view, orders, trial = self._fleet.view, self._queue.held_to_check(), Claims()
-        if orders and not view.is_uniform and not view.regions():
-            # Nothing is known of what robots can reach. Without any robot, that is the reason.
+        if orders and view.is_reach_unknown:  # without any robot, that is the reason
             return [] if any(view.state.keeper.enrolled) else [
                 events.OrderHeld(order.order_id, '') for order in orders]
         # Only as many are let go as a place group has places, so the most urgent come first.
