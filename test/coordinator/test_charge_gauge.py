@@ -7,6 +7,7 @@ from math import floor, isnan, nan
 
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.coordinator.assignment.batteries.charge_gauge import ChargeGauge
 from robot_swarm_orch.site import load_site
 from view_rig import View
 
@@ -42,6 +43,16 @@ def test_a_coarse_reading_falls_while_the_robot_drives_and_rises_while_it_charge
 def test_an_estimate_stays_within_what_the_reading_can_hide():
     assert Robot().reports(0.8, LANE, DRIVE_S) == pytest.approx(0.5, abs=0.02)
     assert Robot().reports(0.2, DOCK, 1100) == pytest.approx(0.5, abs=0.02)
+
+
+def test_what_a_robot_gains_while_it_waits_to_leave_does_not_make_its_charger_seem_faster():
+    gauge, rate = ChargeGauge(), 0.01
+    for now_s, reading in enumerate((0.2, 0.199, 0.198)):
+        gauge.receive(now_s, reading, 0.001, 0.001, 0.0)
+    for now_s in range(3, 43):  # after 10 s it has a goal, and is no longer assumed to gain
+        gauge.receive(now_s, 0.198, 0.0, 0.001, 0.001 * (now_s < 13))
+    gauge.receive(43, 0.198 + 40 * rate, 0.0, 0.001, 0.0)
+    assert gauge.rate == pytest.approx(rate, rel=0.05)
 
 
 def test_a_charger_that_has_failed_has_added_nothing():

@@ -48,7 +48,7 @@ class ChargeGauge:
             self.charge = self._reading = self._sample_from = reading
             self._drift = self._sample_s = 0.0
             return
-        if gain:
+        if gain or self._sample_s:  # a robot that waits to leave its charger still gains
             self._sample_s += passed_s
         if reading != self._reading:
             self._follow(reading, bool(gain))
