@@ -77,6 +77,22 @@ def test_an_order_is_listed_whose_charger_a_paused_robot_stands_on(named):
     assert 'r1 is paused' in row.text
 
 
+@pytest.mark.tier('commit')
+def test_an_order_is_listed_whose_drop_has_failed_at_every_place():
+    site = {'nodes': {'a': [0, 0], 'b': [2, 0], 'c': [4, 0]}, 'edges': [['a', 'b'], ['b', 'c']],
+            'places': {'rack': ['storage', 'a'], 'one': ['station', 'b'], 'two': ['station', 'c']}}
+    run = Run(load_scenario({
+        'site': site, 'step_s': 0.1, 'world': {'pick_s': 1},
+        'robots': {'agv': {'at': 'rack', 'vda5050': True, 'liberties': {'factsheet': 'none'}}},
+        'orders': [{'order_id': 'bad', 'kind': 'move', 'pick': 'rack', 'drop': 'one',
+                    'alternates': ['two'], 'drop_parameters': {'height': True}}]}))
+    run.advance(1)
+    run.advance(200, until=lambda: run.fleet.leading_replica().state.live['bad'].left_places[1:])
+    run.advance(5)
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'bad' in row.orders]
+    assert 'failed 3 times to drop at one: height of drop must be a number' in row.text
+
+
 WITH_CHARGER = {**BURIED['site'], 'deep_lanes': {},
                 'places': {'dock': ['station', 'd'], 'plug': ['charger', 'l2']}}
 

@@ -14,7 +14,7 @@ from typing import Collection, Dict, List, Optional, Sequence, Tuple, Type
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
-from robot_swarm_orch.coordinator.assignment.order_places import why_failed
+from robot_swarm_orch.coordinator.assignment.order_places import why_keeps_failing
 from robot_swarm_orch.coordinator.assignment.order_starts import Command
 from robot_swarm_orch.coordinator.assignment.outlook import Outlook
 from robot_swarm_orch.coordinator.assignment.pacing import Pacing
@@ -138,7 +138,7 @@ class Dispatch:
         if failure and order.state not in saga.ENDED and not order.wait_ms:
             return replace(status, reason=OrderReason.SET_ASIDE(part=failure.part,
                                                                 cause=failure.cause))
-        if order.refuge and (why := why_failed(order)):
+        if why := why_keeps_failing(order):
             return replace(status, reason=why)
         if order.state != saga.State.WAITING or (self.is_held(order) if now else order.held_ms):
             return status

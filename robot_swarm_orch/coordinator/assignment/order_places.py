@@ -27,6 +27,7 @@ from robot_swarm_orch.types import OrderKind
 from robot_swarm_orch.util.wording import first_few
 
 _ORDERS_NAMED = 3
+_DELIVERING = saga.State.TO_DROP, saga.State.AT_DROP, saga.State.DROPPING
 
 
 class Destination(NamedTuple):
@@ -46,6 +47,17 @@ def why_failed(order: OrderRecord) -> Optional[str]:
             else OrderReason.DROP_FAILED)
     return code(robot=order.robot, misses=order.misses, why=cause,
                 place=order.refuge or order.place('drop'))
+
+
+def why_keeps_failing(order: OrderRecord) -> Optional[str]:
+    """Return how a robot fails that goes from place to place with its load, and is never held."""
+    if order.refuge:
+        return why_failed(order)
+    place, cause = order.place('drop'), order.drop_failure
+    if order.held_ms or order.state not in _DELIVERING or place not in dict(order.left_places):
+        return None
+    code = OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
+    return code(robot=order.robot, misses=MISSES, why=cause, place=place)
 
 
 class OrderPlaces:

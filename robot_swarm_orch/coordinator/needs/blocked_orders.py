@@ -11,6 +11,7 @@ from typing import Collection, Dict, Iterator, List, Mapping, Optional
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
+from robot_swarm_orch.coordinator.assignment.order_places import why_keeps_failing
 from robot_swarm_orch.coordinator.needs.grouping import Entry, Grouping
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -125,11 +126,12 @@ class BlockedOrders:
                 self._entries[name] = Entry(name, bar.name, bar(who=robot, count=1), robot=robot)
         elif order.wait_ms or robot in self._stuck_robots or _needs_person(bar):
             self._entries[name] = _waiting_for(robot)._replace(order_id=name)
-        elif order.refuge and (failure := as_reason(
+        elif (order.refuge or why_keeps_failing(order)) and (failure := as_reason(
                 self._dispatch.status_of(order).reason).part(*_FAILED)):
             # It tries one place after another, so it never rests for long.
-            self._entries[name] = Entry(name, f'{PUT_BACK} {name}', failure, robot=robot,
-                                        is_direct=False)
+            key = PUT_BACK if order.refuge else OrderReason.DROP_FAILED.name
+            self._entries[name] = Entry(name, f'{key} {name}', failure, robot=robot,
+                                        is_movable=not order.refuge, is_direct=not order.refuge)
         elif order.held_ms or self._view.parts.containment.set_aside(order):
             self._look_at(order, self._dispatch.status_of(order).reason)
         elif detained := self._dispatch.round.claims.detained.get(robot):

@@ -83,7 +83,7 @@ def _reason(order: OrderRecord, leader: Replica) -> Optional[str]:
     """Return why an order waits; None while a robot works on it."""
     if order.state == State.WAITING:
         return leader.waiting_reason(order.order_id) or order.reason
-    if order.refuge:  # it puts its load back, and the leader may say that this keeps failing
+    if order.refuge or order.left_places and not order.held_ms:  # its drops may keep failing
         told = OrderReason.read(leader.waiting_reason(order.order_id) or '')
         return told.part(OrderReason.DROP_FAILED, OrderReason.DROP_FAILED_FOR)
     if order.state == State.TO_SET_DOWN:  # it has no place to put its load back
