@@ -210,6 +210,20 @@ def test_a_very_low_robot_passes_a_limited_area_before_a_fuller_one_sets_out(bat
     assert set(plan.to_charge) == sent and plan.busy == {'r0', 'r1'}
 
 
+@pytest.mark.parametrize('drive_h, battery, is_sent', [
+    (0.1, 0.2, False), (0.1, 0.45, True), (8.0, 0.2, True)])
+def test_a_robot_that_charges_in_a_limited_area_is_not_made_very_low_by_a_fuller_one(
+        drive_h, battery, is_sent):
+    site = load_site({
+        'name': 'fork', 'edges': [['park', 'a'], ['a', 'b'], ['b', 'inside'], ['b', 'behind']],
+        'nodes': {'park': [0, 0], 'a': [9, 0], 'b': [18, 0], 'inside': [18, 3], 'behind': [21, 0]},
+        'places': {'inside': ['charger', 'inside'], 'behind': ['charger', 'behind']},
+        'areas': {'narrow': {'nodes': ['b', 'inside'], 'robots_max': 1}}})
+    plan = planned(site, [battery, 0.22], [site.node_named('inside'), site.node_named('park')],
+                   parking=[('r0', 'inside')], robot=RobotConfig(battery_drive_h=drive_h))
+    assert plan.to_charge == ({'r1': 'behind'} if is_sent else {})
+
+
 @pytest.mark.parametrize('drive_h, battery, first', [
     (0.2, 0.09, 'r0'), (0.2, 0.11, ''), (8.0, 0.09, '')])
 def test_orders_wait_for_a_robot_whose_reserve_does_not_pay_for_making_way(

@@ -54,7 +54,8 @@ def test_orders_are_done_and_batteries_last_in_a_long_run(name):
 
 
 @ROTATION
-@pytest.mark.parametrize('seed', [22656, 771116], ids=['closure', 'rare_reports'])
+@pytest.mark.parametrize('seed', [22656, 771116, 18200497],
+                         ids=['closure', 'rare_reports', 'long_queue'])
 def test_low_vehicles_that_share_a_limited_area_do_not_run_empty(seed):
     passed({**with_energy_conflicts(generate(seed)).scenario, 'checks': 'liveness'})
 
@@ -165,6 +166,17 @@ def test_a_vehicle_that_its_safety_field_stops_uses_no_more_than_one_at_rest():
     run.advance(6)  # later, it backs out
     assert 'safety field' in run.fleet.why('r1')
     assert before - run.fleet.world.battery[0] == pytest.approx(6 / 1800 * REST_SHARE, rel=0.05)
+
+
+@pytest.mark.parametrize('drive_h, parks', [(0.02, False), (8.0, True)])
+def test_a_robot_does_not_spend_a_third_of_its_charge_on_parking(drive_h, parks):
+    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'p': [0, 12]}}
+    run = Run(load_scenario({
+        'site': site, 'step_s': 0.1, 'coordinators': 1, 'robot': {'battery_drive_h': drive_h},
+        'coordinator': {'park_after_s': 2, 'top_up_below': 0},
+        'robots': {'r1': {'at': 'n2', 'battery': 0.7}}}))
+    run.advance(25)
+    assert run.fleet.nearest_place('r1') == ('park' if parks else 'n2')
 
 
 @pytest.mark.parametrize('battery, parks', [(0.06, False), (0.25, True)])

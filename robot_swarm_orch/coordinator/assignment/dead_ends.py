@@ -16,7 +16,7 @@ There are finitely many of those, so none waits for ever.
 
 from collections import defaultdict
 from math import inf
-from typing import Callable, Dict, List, Tuple
+from typing import Callable, Collection, Dict, List, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
@@ -63,6 +63,7 @@ class DeadEndLimits:
         self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
         self._floors_s: Dict[Nodes, float] = {}
         self._emptiest = ''  # the robot for whose battery all orders are held back
+        self._exempt: Collection[str] = ()
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
@@ -73,14 +74,19 @@ class DeadEndLimits:
             return site
         return (*site, *{self._at[name]: None for name in places_left(order) if name in self._at})
 
-    def count(self, urgency_s: Callable[[OrderRecord], float], charges_first: str = '') -> None:
-        """Begin a decision with the orders that have a robot; see `Backlog.urgency_s`."""
+    def count(self, urgency_s: Callable[[OrderRecord], float], charges_first: str = '',
+              exempt: Collection[str] = ()) -> None:
+        """
+        Begin a decision with the orders that have a robot; see `Backlog.urgency_s`.
+
+        charges_first, exempt: `first` and `exempt` of the charging plan.
+        """
         self._under_way.clear()
         self._floors_s.clear()
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
-        self._emptiest = charges_first
+        self._emptiest, self._exempt = charges_first, exempt
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:
         """Count an order that gets a robot."""
@@ -99,7 +105,7 @@ class DeadEndLimits:
 
     def floor_s(self, lane: Lane) -> float:
         """Return the urgency that an order has to exceed to begin now [s]."""
-        if self._emptiest:
+        if self._emptiest and lane.robot not in self._exempt:
             return inf
         return max((self._floors_s.get(one, -inf) for one in lane.dead_ends), default=-inf)
 
@@ -109,7 +115,7 @@ class DeadEndLimits:
             dead_end = self._at.get(name)
             if dead_end in lane.dead_ends and urgency_s <= self._floors_s.get(dead_end, -inf):
                 return OrderReason.DEAD_END_BUSY(place=name, order=self._under_way[dead_end][0][1])
-        if self._emptiest:
+        if self._emptiest and lane.robot not in self._exempt:
             return OrderReason.CHARGING_FIRST(robot=self._emptiest,
                                               percent=100 * self._view.battery(self._emptiest))
         if urgency_s <= self._floors_s.get(_WHOLE_SITE, -inf):

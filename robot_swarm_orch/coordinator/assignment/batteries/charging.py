@@ -47,6 +47,7 @@ class ChargingPlan:
     these is in danger of running empty. spare: free chargers that nobody needs. topping_up: robots
     that charge without need, and may get an order. first: a robot that has to reach a charger
     before any order begins, or ''. cut_off: low robots that have no route to any charger.
+    exempt: robots whose own orders need not wait for `first`.
     """
 
     to_charge: Dict[str, str] = field(default_factory=dict)
@@ -58,6 +59,7 @@ class ChargingPlan:
     topping_up: Set[str] = field(default_factory=set)
     first: str = ''
     cut_off: List[str] = field(default_factory=list)
+    exempt: Collection[str] = ()
 
 
 def low_below(config: CoordinatorConfig, needed: float) -> float:
@@ -265,15 +267,36 @@ class _Round:
         return True
 
     def _would_delay_emptier(self, robot: str, charger: str) -> bool:
-        """Return whether an emptier, very low robot has yet to pass a limited area on the way."""
-        forecast, view = self._forecast, self._view
-        areas = forecast.areas_to(robot, charger)
-        sent = {**{holder: name for name, holder in self._holders.items()}, **self._plan.to_charge}
-        return bool(areas) and any(
-            0.0 < view.battery(other) < view.battery(robot) and forecast.is_very_low(other)
-            and view.node(other) != forecast.node_at[goal]
-            and not areas.isdisjoint(forecast.areas_to(other, goal))
-            for other, goal in sent.items())
+        """Return whether an emptier, very low robot still needs a limited area on the way."""
+        areas = self._forecast.areas_to(robot, charger)
+        if not areas:
+            return False
+        sent = {**self._arrived, **{holder: name for name, holder in self._holders.items()},
+                **self._plan.to_charge}
+        return any(self._goes_first(other, goal, areas, self._view.battery(robot))
+                   for other, goal in sent.items() if other != robot)
+
+    @cached_property
+    def _arrived(self) -> Dict[str, str]:
+        """Return the charger of each robot that is on it; one that has just come is no holder."""
+        view = self._view
+        return {name: record.parking for name, record in self._state.robots.items()
+                if self._charger_at.get(view.node(name)) == record.parking
+                and view.is_working(name)}
+
+    def _goes_first(self, robot: str, charger: str, areas: Set[str], other_has: float) -> bool:
+        """
+        Return whether a robot needs one of some areas before another with some charge does.
+
+        One that charges in such an area counts with what it would have left after making way.
+        """
+        forecast, battery = self._forecast, self._view.battery(robot)
+        if self._view.node(robot) != forecast.node_at[charger]:
+            return (0.0 < battery < other_has and forecast.is_very_low(robot)
+                    and not areas.isdisjoint(forecast.areas_to(robot, charger)))
+        if forecast.health.is_failing(robot) or areas.isdisjoint(forecast.areas_of(charger)):
+            return False
+        return bool(battery - forecast.making_way(robot) < min(other_has, forecast.least(robot)))
 
     def _gains_by_swap(self, robot: str) -> bool:
         """Return whether a charger that its robot can leave is much nearer than any free one."""

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.assignment.batteries.charger_health import FUL
 from robot_swarm_orch.coordinator.assignment.batteries.charging import (
     ChargingPlan, plan_charging)
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast, UNMEASURED
+from robot_swarm_orch.coordinator.assignment.batteries.order_hold import QueueHold
 from robot_swarm_orch.coordinator.assignment.evacuation import name_at
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.state import commands, events, saga
@@ -48,7 +49,7 @@ class EnergyManager:
 
     def reset(self) -> None:
         """Forget the plan and all recalls."""
-        self.plan = ChargingPlan()
+        self.plan, self._queue_hold = ChargingPlan(), QueueHold(self._forecast)
         self._released: Dict[str, float] = {}  # robot -> the charge it needs for a new order
         self._moved_s: Dict[str, float] = {}
         self.loaded: Dict[str, float] = {}
@@ -79,6 +80,7 @@ class EnergyManager:
                   or state.robots[name].parking in forecast.node_at]
         self.plan = plan_charging(forecast, robots + loaded, targets,
                                   needed, wanted, may_top_up, self.plan.topping_up, self._plugins)
+        self._hold_orders_for_queue()
         self.plan.busy.update(name for name in self.plan.waiting if name in self._released
                               and not forecast.health.is_failing(name))
         for name, successor in list(self.plan.leaving.items()):
@@ -90,6 +92,12 @@ class EnergyManager:
                 del self.plan.leaving[name]
                 decided += self._release(order, OrderReason.CHARGER_YIELDED(robot=successor))
         return decided
+
+    def _hold_orders_for_queue(self) -> None:
+        """Let no order begin but those that name a robot in the queue, which only loses charge."""
+        self._queue_hold.update()
+        if (queue := self._queue_hold.robots) and not self.plan.first:
+            self.plan.first, self.plan.exempt = queue[0], queue
 
     # Orders to charge
 

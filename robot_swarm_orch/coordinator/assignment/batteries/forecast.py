@@ -208,6 +208,10 @@ class Forecast:
         """Return whether a charger is in a limited area, and a robot can afford to avoid it."""
         return self._site.is_in_area(self.node_at[charger]) and not self.is_very_low(robot)
 
+    def areas_of(self, charger: str) -> Set[str]:
+        """Return the names of the limited areas in which a charger lies."""
+        return {area.name for area in self._limited if self.node_at[charger] in area.nodes}
+
     def areas_to(self, robot: str, charger: str) -> Set[str]:
         """Return the names of the limited areas on a robot's route to a charger."""
         if not self._limited:
@@ -343,9 +347,14 @@ class Forecast:
         """Return the charge that a robot gains per second on a charger."""
         return self.health.rate or _CHARGE_SPEED * self.view.consumption(robot).drive
 
+    @property
+    def useful_turn_s(self) -> float:
+        """Return the length of a turn that is as long as the change of robots before it."""
+        return max(SWAP_S, self._change_s)
+
     def useful_gain(self, robot: str) -> float:
-        """Return the gain of a turn that is as long as the change of robots before it."""
-        return max(SWAP_S, self._change_s) * self.charge_rate(robot)
+        """Return what a robot gains in `useful_turn_s`."""
+        return self.useful_turn_s * self.charge_rate(robot)
 
     def turn_s(self, robot: str) -> float:
         """Return how long a robot occupies a charger until it has enough [s]."""

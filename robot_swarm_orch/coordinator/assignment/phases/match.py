@@ -240,7 +240,8 @@ class Match(Phase):
         offers = _Offers(fleet, round_)
         proposals = offers.check_held()
         held = set(offers.asked)
-        fleet.starts.dead_ends.count(queue.urgency_s, fleet.charging.plan.first)
+        plan = fleet.charging.plan
+        fleet.starts.dead_ends.count(queue.urgency_s, plan.first, plan.exempt)
         bidders = self._bidders(available) if len(queue.backlog) else []
         free = [robot for robot in round_.unclaimed if not fleet.rules.why_no_order(robot.name)]
         is_due = self._allocator.is_due(free) or bool(offers.unheld)

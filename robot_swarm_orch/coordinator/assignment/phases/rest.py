@@ -59,18 +59,24 @@ class Rest(Phase):
         robots, leaving = self._to_park(round_, places, [*early, *round_.approaches])
         places.update(self._returns(robots, {*leaving, *plan.busy, *plan.waiting}, places))
         robots = [robot for robot in robots if robot.name not in places]
-        low = {*plan.waiting, *plan.cut_off}
         latest = self.state.ended.newest() if view.config.park_near_demand else ()
         places.update(parking.places_to_park(
             view, robots, leaving, latest, plan.spare, round_.load, self.fleet.plugins,
             places.values(), lambda name, node: (
-                name in low and not self.fleet.forecast.affords_detour(name, node)
+                self._costs_too_much(name, node, name in leaving)
                 or name not in leaving and round_.trips.should_stay(name, node))))
         for name in [name for name in leaving if name not in places][:AT_ONCE]:
             with WorkingOn(name):
                 if place := self._aside(name, places.values()):
                     places[name] = place
         return places
+
+    def _costs_too_much(self, name: str, node: int, must_leave: bool) -> bool:
+        """Return whether a robot had better keep the charge that it would use to park."""
+        plan, forecast = self.fleet.charging.plan, self.fleet.forecast
+        is_low = name in plan.waiting or name in plan.cut_off
+        may_matter = bool(forecast.chargers) and not (must_leave or forecast.is_carefree(name))
+        return (is_low or may_matter) and not forecast.affords_detour(name, node)
 
     def _spare(self, round_: Round) -> Set[str]:
         """Return the idle robots that have no order, appointment or need to charge."""
