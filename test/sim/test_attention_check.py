@@ -51,6 +51,25 @@ def test_a_load_that_cannot_be_put_back_is_listed(free):
 
 
 @pytest.mark.tier('commit')
+def test_a_robot_that_fails_to_put_its_load_back_at_two_slots_waits_out_of_the_way():
+    site = {**BURIED['site'], 'deep_lanes': {}, 'places': {
+        'dock': ['station', 'a'], 'L1': ['storage', 'l1'], 'L2': ['storage', 'l2'],
+        'park': ['parking', 'd']}}
+    run = Run(load_scenario({
+        'site': site, 'pallets': {'stock': {'L2': 'Q'}}, 'robots': {'r1': {'at': 'L2'}},
+        'world': {'pick_s': 1, 'drop_s': 1}, 'step_s': 0.1, 'orders': BURIED['orders'],
+        'events': [{'at_s': 6, 'kill': 'r1', 'for_s': 1},
+                   {'at_s': 6.5, 'move_pallet': {'from': 'r1'}},
+                   {'at_s': 10, 'send': {'cancel': {'order_id': 'dig'}}}]}))
+    run.advance(15)
+    for place in ('park', 'L1', 'park'):
+        run.advance(100, until=lambda place=place: run.fleet.nearest_place('r1') == place)
+        assert run.fleet.nearest_place('r1') == place
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'dig' in row.orders]
+    assert 'times to drop' in row.text
+
+
+@pytest.mark.tier('commit')
 def test_an_order_is_listed_whose_robot_queues_behind_one_that_waits_for_a_confirmation():
     site = {**BURIED['site'], 'deep_lanes': {}}
     run = Run(load_scenario({

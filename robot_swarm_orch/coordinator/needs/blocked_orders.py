@@ -126,18 +126,27 @@ class BlockedOrders:
                 self._entries[name] = Entry(name, bar.name, bar(who=robot, count=1), robot=robot)
         elif order.wait_ms or robot in self._stuck_robots or _needs_person(bar):
             self._entries[name] = _waiting_for(robot)._replace(order_id=name)
-        elif (order.refuge or why_keeps_failing(order)) and (failure := as_reason(
-                self._dispatch.status_of(order).reason).part(*_FAILED)):
-            # It tries one place after another, so it never rests for long.
-            key = PUT_BACK if order.refuge else OrderReason.DROP_FAILED.name
+        elif failure := self._repeated_failure(order):  # it never rests for long
+            is_drop = order.state not in saga.SETTING_DOWN
+            key = OrderReason.DROP_FAILED.name if is_drop else PUT_BACK
             self._entries[name] = Entry(name, f'{key} {name}', failure, robot=robot,
-                                        is_movable=not order.refuge, is_direct=not order.refuge)
+                                        is_movable=is_drop, is_direct=is_drop)
         elif order.held_ms or self._view.parts.containment.set_aside(order):
             self._look_at(order, self._dispatch.status_of(order).reason)
         elif detained := self._dispatch.round.claims.detained.get(robot):
             self._look_at(order, detained)
         elif robot in self._to_confirm:
             self._awaited[name] = Entry(name, self._to_confirm[robot], '')
+
+    def _repeated_failure(self, order: OrderRecord) -> Optional[Reason]:
+        """Return how a robot fails that tries one place after another for its load."""
+        if order.refuge:
+            text = self._dispatch.status_of(order).reason
+        elif order.state == saga.State.TO_SET_DOWN:  # it may be pausing between two attempts
+            text = self._dispatch.round.claims.detained.get(order.robot)
+        else:
+            text = why_keeps_failing(order)
+        return as_reason(text).part(*_FAILED) if text else None
 
     def _look_at(self, order: OrderRecord, text: str) -> None:
         """Note what the reason of an order says: that it needs a person, or awaits an order."""

@@ -8,12 +8,12 @@ then takes an alternate or another place of its group, or is held (`order_places
 cannot be put back where it was goes to the cheapest free slot (`place_choice.py`).
 """
 
-from typing import List, Set
+from typing import Dict, List, NamedTuple, Optional, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import why_none
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.order_places import why_failed
-from robot_swarm_orch.coordinator.assignment.phases.phase import Phase, Proposals, Round
+from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.order_book import MISSES
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -21,14 +21,30 @@ from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import OrderKind
 
+_PAUSE_S = 60.0  # between attempts to put a load back, once two slots have failed
+
+
+class _Failure(NamedTuple):
+    """The first slot at which a load was not put back, the last cause, and when to try again."""
+
+    slot: str
+    why: str
+    retry_s: float
+
 
 class Places(Phase):
     """Claims the places that it chooses, and the loaded robots that must wait."""
+
+    def __init__(self, fleet: Fleet):
+        """Start without failures."""
+        super().__init__(fleet)
+        self._failed: Dict[str, _Failure] = {}  # by order id
 
     def propose(self, round_: Round) -> Proposals:
         """Return events about the orders whose place is unusable, or still open."""
         if self.view.site.place_groups:
             self.fleet.groups.refresh()
+        self._failed = {name: one for name, one in self._failed.items() if name in self.state.live}
         return self.each(self.view.running(), lambda order: self._check(order, round_.claims))
 
     def _check(self, order: OrderRecord, claims: Claims) -> Proposals:
@@ -180,6 +196,8 @@ class Places(Phase):
         view, place = self.view, order.refuge
         if place and order.misses < MISSES and not view.why_no_drop(order, place):
             return []
+        if (pause := self._pause_put_back(order, claims)) is not None:
+            return pause
         for other in self.fleet.choice.to_set_down(order, claims.places):
             if other != place and not view.why_no_drop(order, other):
                 return self._redirect(order, [other], claims.places,
@@ -191,6 +209,21 @@ class Places(Phase):
             claims.detained.setdefault(order.robot, OrderReason.NO_PLACE(
                 why=OrderReason.STORAGE_FULL(load=order.load)))
         return []
+
+    def _pause_put_back(self, order: OrderRecord, claims: Claims) -> Optional[Proposals]:
+        """Let a robot that has failed at a second slot wait out of the way; None if it goes on."""
+        name, now_s = order.order_id, self.view.now_s
+        if not self.view.may_interrupt:
+            return None
+        if order.refuge and (why := why_failed(order)):
+            slot, _, _ = self._failed.setdefault(name, _Failure(order.refuge, why, now_s))
+            if slot != order.refuge:
+                self._failed[name] = _Failure(slot, why, now_s + _PAUSE_S)
+                return [events.OrderRedirected(name, '', why)]
+        elif not order.refuge and name in self._failed and now_s < self._failed[name].retry_s:
+            claims.detained[order.robot] = self._failed[name].why
+            return []
+        return None
 
     def _redirect(self, order: OrderRecord, places: List[str], chosen: Set[str],
                   reason: str) -> Proposals:
