@@ -50,7 +50,7 @@ def test_what_a_robot_gains_while_it_waits_to_leave_does_not_make_its_charger_se
     for now_s, reading in enumerate((0.2, 0.199, 0.198)):
         gauge.receive(now_s, reading, 0.001, 0.001, 0.0)
     for now_s in range(3, 43):  # after 10 s it has a goal, and is no longer assumed to gain
-        gauge.receive(now_s, 0.198, 0.0, 0.001, 0.001 * (now_s < 13))
+        gauge.receive(now_s, 0.198, 0.0, 0.001, 0.001 * (now_s < 13), True)
     gauge.receive(43, 0.198 + 40 * rate, 0.0, 0.001, 0.0)
     assert gauge.rate == pytest.approx(rate, rel=0.05)
 

@@ -210,14 +210,17 @@ def test_a_very_low_robot_passes_a_limited_area_before_a_fuller_one_sets_out(bat
     assert set(plan.to_charge) == sent and plan.busy == {'r0', 'r1'}
 
 
-@pytest.mark.parametrize('drive_h, battery, is_sent', [
-    (0.1, 0.2, False), (0.1, 0.45, True), (8.0, 0.2, True)])
+@pytest.mark.parametrize('drive_h, spur_m, battery, is_sent', [
+    (0.1, 3, 0.2, False), (0.1, 3, 0.45, True), (0.1, 200, 0.45, True), (8.0, 3, 0.2, True)])
 def test_a_robot_that_charges_in_a_limited_area_is_not_made_very_low_by_a_fuller_one(
-        drive_h, battery, is_sent):
+        drive_h, spur_m, battery, is_sent):
     site = load_site({
-        'name': 'fork', 'edges': [['park', 'a'], ['a', 'b'], ['b', 'inside'], ['b', 'behind']],
-        'nodes': {'park': [0, 0], 'a': [9, 0], 'b': [18, 0], 'inside': [18, 3], 'behind': [21, 0]},
-        'places': {'inside': ['charger', 'inside'], 'behind': ['charger', 'behind']},
+        'name': 'fork',
+        'edges': [['park', 'a'], ['a', 'b'], ['b', 'inside'], ['b', 'behind'], ['a', 'far']],
+        'nodes': {'park': [0, 0], 'a': [9, 0], 'b': [18, 0], 'inside': [18, 3], 'behind': [21, 0],
+                  'far': [9, spur_m]},
+        'places': {'inside': ['charger', 'inside'], 'behind': ['charger', 'behind'],
+                   'yard': ['station', 'far']},
         'areas': {'narrow': {'nodes': ['b', 'inside'], 'robots_max': 1}}})
     plan = planned(site, [battery, 0.22], [site.node_named('inside'), site.node_named('park')],
                    parking=[('r0', 'inside')], robot=RobotConfig(battery_drive_h=drive_h))

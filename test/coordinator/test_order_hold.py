@@ -56,8 +56,10 @@ def test_the_hold_ends_when_each_robot_has_had_a_turn_although_others_are_low_by
     assert len(queue.awaited(123.0)) == 5
 
 
-def test_orders_go_on_for_as_long_as_they_have_waited_for_a_queue_that_does_not_advance():
+@pytest.mark.parametrize('rate', [1 / 36, 1 / 3600])
+def test_orders_go_on_for_as_long_as_they_have_waited_for_a_queue_that_does_not_advance(rate):
     queue = Queue(QUEUE)
+    queue.forecast.health.rate = rate
     end_s = next(now_s for now_s in range(1000) if not queue.awaited(float(now_s)))
     assert 30 < end_s < 300
     assert not any(queue.awaited(float(now_s)) for now_s in range(end_s, 2 * end_s - 1))

@@ -62,7 +62,7 @@ def test_a_robot_that_fails_to_put_its_load_back_at_two_slots_waits_out_of_the_w
                    {'at_s': 6.5, 'move_pallet': {'from': 'r1'}},
                    {'at_s': 10, 'send': {'cancel': {'order_id': 'dig'}}}]}))
     run.advance(15)
-    for place in ('park', 'L1', 'park'):
+    for place in ('park', 'L2', 'park'):
         run.advance(100, until=lambda place=place: run.fleet.nearest_place('r1') == place)
         assert run.fleet.nearest_place('r1') == place
     (row,) = [row for row in rows_of(run.fleet.picture()) if 'dig' in row.orders]
@@ -117,14 +117,15 @@ WITH_CHARGER = {**BURIED['site'], 'deep_lanes': {},
 
 
 @pytest.mark.tier('commit')
-def test_an_order_beyond_a_full_battery_is_listed_while_another_robot_charges():
+def test_an_order_beyond_a_full_battery_is_listed_while_robots_charge_or_work():
     site = {**WITH_CHARGER, 'nodes': {**WITH_CHARGER['nodes'], 'far': [-400, 0]},
             'edges': [*WITH_CHARGER['edges'], ['a', 'far']],
             'places': {**WITH_CHARGER['places'], 'yard': ['station', 'far']}}
     run = Run(load_scenario({
         'site': site, 'robot': {'battery_drive_h': 0.03}, 'step_s': 0.1,
         'robots': {'r1': {'at': 'plug', 'battery': 0.2}, 'r2': {'at': 'dock', 'battery': 0.9}},
-        'orders': [{'order_id': 'trip', 'kind': 'go', 'drop': 'yard', 'at_s': 2}]}))
+        'orders': [{'order_id': 'trip', 'kind': 'go', 'drop': 'yard', 'at_s': 2},
+                   {'kind': 'go', 'drop': 'dock', 'robot': 'r2', 'confirm': {}}]}))
     run.advance(16)
     (row,) = [row for row in rows_of(run.fleet.picture()) if 'trip' in row.orders]
     assert '2 need more than a full battery' in row.text
@@ -145,6 +146,21 @@ def test_a_charge_order_names_its_busy_robot_and_not_a_charger_that_would_be_vac
 @pytest.mark.parametrize('seed', [18101059, 18101069], ids=['appointment', 'two_battery_levels'])
 def test_an_order_need_not_be_listed_while_its_robot_waits_for_a_known_time(seed):
     assert run_operator_seed(seed, 0, storage=None).explanation == ''
+
+
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('event, text', [
+    ({'block': 'l1-l2'}, 'plug'), ({'pause': 'r1'}, 'r1 is paused')], ids=['closed', 'paused'])
+def test_a_running_order_is_listed_that_has_yet_to_get_a_charger_and_cannot(event, text):
+    legs = [{'kind': 'go', 'drop': 'a'}, {'kind': 'charge'}]
+    site = {**WITH_CHARGER, 'places': {**WITH_CHARGER['places'], 'a': ['station', 'a']}}
+    run = Run(load_scenario({
+        'site': site, 'robots': {'r1': {'at': 'plug'}, 'r2': {'at': 'dock'}}, 'step_s': 0.1,
+        'orders': [{'order_id': 'fill', 'kind': 'sequence', 'legs': legs, 'robot': 'r2'}],
+        'events': [{'at_s': 2, **event}]}))
+    run.advance(25)
+    (row,) = [row for row in rows_of(run.fleet.picture()) if 'fill' in row.orders]
+    assert text in row.text
 
 
 @pytest.mark.tier('commit')

@@ -168,14 +168,17 @@ def test_a_vehicle_that_its_safety_field_stops_uses_no_more_than_one_at_rest():
     assert before - run.fleet.world.battery[0] == pytest.approx(6 / 1800 * REST_SHARE, rel=0.05)
 
 
-@pytest.mark.parametrize('drive_h, parks', [(0.02, False), (8.0, True)])
-def test_a_robot_does_not_spend_a_third_of_its_charge_on_parking(drive_h, parks):
-    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'p': [0, 12]}}
+@pytest.mark.parametrize('drive_h, areas, parks', [
+    (0.02, {}, False), (8.0, {}, True),
+    (0.02, {'gate': {'nodes': ['n2'], 'robots_max': 1}}, True)])
+def test_a_robot_spends_a_third_of_its_charge_on_parking_only_to_free_an_area(drive_h, areas,
+                                                                              parks):
+    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'p': [0, 12]}, 'areas': areas}
     run = Run(load_scenario({
         'site': site, 'step_s': 0.1, 'coordinators': 1, 'robot': {'battery_drive_h': drive_h},
         'coordinator': {'park_after_s': 2, 'top_up_below': 0},
         'robots': {'r1': {'at': 'n2', 'battery': 0.7}}}))
-    run.advance(25)
+    run.advance(25, until=lambda: run.fleet.nearest_place('r1') == 'park')
     assert run.fleet.nearest_place('r1') == ('park' if parks else 'n2')
 
 

@@ -138,12 +138,18 @@ class Dispatch:
         if failure and order.state not in saga.ENDED and not order.wait_ms:
             return replace(status, reason=OrderReason.SET_ASIDE(part=failure.part,
                                                                 cause=failure.cause))
-        if why := why_keeps_failing(order):
+        if why := self.why_keeps_failing(order):
             return replace(status, reason=why)
         if order.state != saga.State.WAITING or (self.is_held(order) if now else order.held_ms):
             return status
         last_reason = '' if order.held_ms else status.reason
         return replace(status, reason=self._why_waits(order, last_reason, now))
+
+    def why_keeps_failing(self, order: OrderRecord) -> Optional[str]:
+        """Return how the robot of an order fails to put its load down at one place or another."""
+        is_trying = order.state in saga.SETTING_DOWN and order.state not in saga.IN_DOUBT
+        return why_keeps_failing(order) or (
+            self.round.not_put_back.get(order.order_id) if is_trying else None)
 
     def estimates(self, order_ids: Sequence[str]) -> Tuple[OrderEstimate, ...]:
         """Return when orders are expected to start and to end, as far as that can be told."""

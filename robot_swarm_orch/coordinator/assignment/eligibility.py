@@ -104,6 +104,9 @@ class Eligibility:
                or self.why_no_order(name))
         if bar is Bar.NO_ROUTE and self._lacks_only_reach(name):
             return Bar.OUT_OF_REACH
+        if bar is Bar.BUSY and self._view.is_working(name) and not self._lasts_when_full(
+                self.candidate(name), lane):
+            return Bar.BEYOND_RANGE
         if bar is not None:
             return bar
         robot = self.for_orders(self.candidate(name))
@@ -118,7 +121,9 @@ class Eligibility:
         """Return whether a robot could do a lane's orders if it set out full from a charger."""
         forecast, routes = self._forecast, self._view.parts.travel.routes
         full = robot._replace(range_s=forecast.range_s(robot.name, 1.0), is_full=True)
-        if robot.is_cut_off or full.lasts(routes.longest_s, lane):  # so no route is searched
+        if full.lasts(routes.longest_s, lane):  # so no route is searched
+            return True
+        if robot.is_cut_off or forecast.health.failed:  # it may, once the chargers are back
             return True
         goals, chargers = lane.goals(self._pick_nodes), list(forecast.node_at.values())
         way_s = float(routes.to(*goals)[chargers].min()) if goals else 0.0

@@ -53,8 +53,8 @@ def why_keeps_failing(order: OrderRecord) -> Optional[str]:
     """Return how a robot fails that goes from place to place with its load, and is never held."""
     if order.refuge:
         return why_failed(order)
-    place, cause = order.place('drop'), order.drop_failure
-    if order.held_ms or order.state not in _DELIVERING or place not in dict(order.left_places):
+    place, cause, left = order.place('drop'), order.drop_failure, dict(order.left_places)
+    if order.held_ms or order.state not in _DELIVERING or len(left) < 2 or place not in left:
         return None
     code = OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
     return code(robot=order.robot, misses=MISSES, why=cause, place=place)

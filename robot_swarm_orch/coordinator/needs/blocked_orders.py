@@ -11,7 +11,6 @@ from typing import Collection, Dict, Iterator, List, Mapping, Optional
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
-from robot_swarm_orch.coordinator.assignment.order_places import why_keeps_failing
 from robot_swarm_orch.coordinator.needs.grouping import Entry, Grouping
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -135,17 +134,16 @@ class BlockedOrders:
             self._look_at(order, self._dispatch.status_of(order).reason)
         elif detained := self._dispatch.round.claims.detained.get(robot):
             self._look_at(order, detained)
+        elif order.leg_kind == OrderKind.CHARGE and not order.place('drop'):
+            if self._has_waited(order):
+                self._look_at_chargers(order)
         elif robot in self._to_confirm:
             self._awaited[name] = Entry(name, self._to_confirm[robot], '')
 
     def _repeated_failure(self, order: OrderRecord) -> Optional[Reason]:
         """Return how a robot fails that tries one place after another for its load."""
-        if order.refuge:
-            text = self._dispatch.status_of(order).reason
-        elif order.state == saga.State.TO_SET_DOWN:  # it may be pausing between two attempts
-            text = self._dispatch.round.claims.detained.get(order.robot)
-        else:
-            text = why_keeps_failing(order)
+        # The reason in the log may be all that a new leader knows.
+        text = self._dispatch.why_keeps_failing(order) or order.refuge and order.reason
         return as_reason(text).part(*_FAILED) if text else None
 
     def _look_at(self, order: OrderRecord, text: str) -> None:

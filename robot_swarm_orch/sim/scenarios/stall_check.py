@@ -87,7 +87,7 @@ def _reason(order: OrderRecord, leader: Replica) -> Optional[str]:
         told = OrderReason.read(leader.waiting_reason(order.order_id) or '')
         return told.part(OrderReason.DROP_FAILED, OrderReason.DROP_FAILED_FOR)
     if order.state == State.TO_SET_DOWN:  # it has no place to put its load back, or none works
-        return OrderReason.read(order.reason).part(
+        return OrderReason.read(leader.waiting_reason(order.order_id) or order.reason).part(
             OrderReason.STORAGE_FULL, OrderReason.DROP_FAILED, OrderReason.DROP_FAILED_FOR)
     return order.reason if order.held_ms else None
 

@@ -64,18 +64,20 @@ class BatteryMonitor:
         self.chargers.receive(now_s, name, charger if report.goal < 0 else '', report.battery)
         if charger and DOCK_FAILED in report.errors:
             self.chargers.note_docking_failure(now_s, name)
-        self._estimate(now_s, report, meter.consumption, bool(charger) and report.goal < 0)
+        self._estimate(now_s, report, meter.consumption, bool(charger))
 
-    def _estimate(self, now_s: float, report: Report, use: Consumption, is_docked: bool) -> None:
+    def _estimate(self, now_s: float, report: Report, use: Consumption,
+                  is_on_charger: bool) -> None:
         """Follow the charge between readings; too high an estimate would empty the battery."""
         gauge = self._gauges[report.robot]
-        known, gain = gauge.rate, 0.0
+        known, gain, is_docked = gauge.rate, 0.0, is_on_charger and report.goal < 0
         if is_docked and self.chargers.is_failing(report.robot):
             gauge.discard_gain()
         elif is_docked:  # any charger is at least as fast as driving drains
             gain = max(use.drive, self._charge_rate if known is None else known)
         is_moving = abs(report.speed_mps) > STILL_MPS
-        gauge.receive(now_s, report.battery, use.drive if is_moving else use.rest, use.drive, gain)
+        gauge.receive(now_s, report.battery, use.drive if is_moving else use.rest, use.drive, gain,
+                      is_on_charger)
         if gauge.rate and gauge.rate != known:
             self._charge_rate = gauge.rate
         if gauge.charge != report.battery and not isnan(gauge.charge) and self._charger_at:

@@ -36,19 +36,20 @@ class ChargeGauge:
         self._sample_from, self._sample_s = nan, 0.0
 
     def receive(self, now_s: float, reading: float, use: float, drive: float,
-                gain: float) -> None:
+                gain: float, is_on_charger: bool = False) -> None:
         """
         Take in a reading.
 
         use, drive: what the robot uses per second now, and while it drives. gain: what it is
-        assumed to gain per second, 0 unless it stands on a working charger.
+        assumed to gain per second, 0 unless it stands on a working charger. is_on_charger: also
+        true while it waits to leave one; it may still gain then.
         """
         passed_s, self._at_s = now_s - self._at_s, now_s
         if isnan(reading) or isnan(self._reading):
             self.charge = self._reading = self._sample_from = reading
             self._drift = self._sample_s = 0.0
             return
-        if gain or self._sample_s:  # a robot that waits to leave its charger still gains
+        if gain or is_on_charger:
             self._sample_s += passed_s
         if reading != self._reading:
             self._follow(reading, bool(gain))

@@ -288,13 +288,15 @@ class _Round:
         """
         Return whether a robot needs one of some areas before another with some charge does.
 
-        One that charges in such an area counts with what it would have left after making way.
+        A low one that charges in such an area counts with what making way would leave it.
         """
         forecast, battery = self._forecast, self._view.battery(robot)
         if self._view.node(robot) != forecast.node_at[charger]:
             return (0.0 < battery < other_has and forecast.is_very_low(robot)
                     and not areas.isdisjoint(forecast.areas_to(robot, charger)))
-        if forecast.health.is_failing(robot) or areas.isdisjoint(forecast.areas_of(charger)):
+        if (battery >= self._config.charge_below or robot in self._plan.leaving
+                or forecast.health.is_failing(robot)
+                or areas.isdisjoint(forecast.areas_of(charger))):
             return False
         return bool(battery - forecast.making_way(robot) < min(other_has, forecast.least(robot)))
 

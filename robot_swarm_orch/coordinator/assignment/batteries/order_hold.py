@@ -63,7 +63,8 @@ class QueueHold:
                 self.robots, self._advanced_s = queue, now_s
             return
         self.robots, self._next_s = [name for name in queue if name in awaited], now_s + _BREAK_S
-        patience_s = stuck_after_s(self._view) + max(map(self._forecast.turn_s, awaited))
+        change_s, turn_s = stuck_after_s(self._view), max(map(self._forecast.turn_s, awaited))
+        patience_s = change_s + min(turn_s, 2.0 * change_s)  # no order waits for a slow charger
         if len(self.robots) < len(awaited):
             self._advanced_s = now_s
         elif now_s - self._advanced_s > patience_s:  # the hold does not help; an order may

@@ -61,6 +61,7 @@ class Round:
     idle: the robots that could start on something new. load: the smoothed share of robots that
     work; a new leader assumes a busy fleet. charge_targets: the charge that robots need for the
     orders that the last match has left. approaches: where robots are to wait for later orders.
+    not_put_back: how the load of each order has last failed to be put back.
     """
 
     def __init__(self, fleet: Fleet, idle: Sequence[Candidate] = (),
@@ -70,6 +71,7 @@ class Round:
         self.trips = TripSchedule(fleet.view, fleet.rules, fleet.queue.urgency_s)
         self.charge_targets: Dict[str, float] = last.charge_targets if last else {}
         self.approaches: Dict[str, str] = last.approaches if last else {}
+        self.not_put_back: Dict[str, str] = {}
         self.load: float = 1.0
         self.at_s: float = fleet.view.now_s if last else inf
         if last:

@@ -8,7 +8,9 @@ then takes an alternate or another place of its group, or is held (`order_places
 cannot be put back where it was goes to the cheapest free slot (`place_choice.py`).
 """
 
-from typing import Dict, List, NamedTuple, Optional, Set
+from dataclasses import dataclass, field
+from math import inf
+from typing import Dict, List, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import why_none
 from robot_swarm_orch.coordinator.assignment.claims import Claims
@@ -24,12 +26,16 @@ from robot_swarm_orch.types import OrderKind
 _PAUSE_S = 60.0  # between attempts to put a load back, once two slots have failed
 
 
-class _Failure(NamedTuple):
-    """The first slot at which a load was not put back, the last cause, and when to try again."""
+@dataclass
+class _Failures:
+    """When each slot last failed for a load that is put back, and the last cause."""
 
-    slot: str
-    why: str
-    retry_s: float
+    slots_s: Dict[str, float] = field(default_factory=dict)
+    why: str = ''
+
+    def is_paused(self, now_s: float) -> bool:
+        """Return whether the robot waits out of the way before it tries again."""
+        return len(self.slots_s) > 1 and now_s < max(self.slots_s.values()) + _PAUSE_S
 
 
 class Places(Phase):
@@ -38,14 +44,17 @@ class Places(Phase):
     def __init__(self, fleet: Fleet):
         """Start without failures."""
         super().__init__(fleet)
-        self._failed: Dict[str, _Failure] = {}  # by order id
+        self._failed: Dict[str, _Failures] = {}  # by order id
 
     def propose(self, round_: Round) -> Proposals:
         """Return events about the orders whose place is unusable, or still open."""
         if self.view.site.place_groups:
             self.fleet.groups.refresh()
-        self._failed = {name: one for name, one in self._failed.items() if name in self.state.live}
-        return self.each(self.view.running(), lambda order: self._check(order, round_.claims))
+        self._failed = {name: one for name, one in self._failed.items() if name in self.state.live
+                        and self.state.live[name].state in saga.SETTING_DOWN}
+        found = self.each(self.view.running(), lambda order: self._check(order, round_.claims))
+        round_.not_put_back = {name: one.why for name, one in self._failed.items()}
+        return found
 
     def _check(self, order: OrderRecord, claims: Claims) -> Proposals:
         if not self.view.is_working(order.robot):
@@ -81,7 +90,16 @@ class Places(Phase):
         free = [other for other in self.fleet.forecast.chargers_of(order.robot)
                 if other != place
                 and not self.fleet.charging.why_no_charging(order, other, chosen)]
+        if not (free or place) and (why := self._why_no_charger(order)):
+            return [events.OrderReleased(order.order_id, order.robot, why)]
         return self._redirect(order, free, chosen, why_not)
+
+    def _why_no_charger(self, order: OrderRecord) -> str:
+        """Return what keeps a robot from all chargers; '' if they are only in use."""
+        if not self.view.may_interrupt or self.fleet.forecast.chargers_of(order.robot):
+            return ''
+        return why_none(self.view.why_unreachable(order.robot, charger)
+                        for charger in self.fleet.forecast.chargers) or ''
 
     def _detain(self, order: OrderRecord, claims: Claims) -> None:
         """Let a loaded robot wait if it is cut off from its place, or early for an appointment."""
@@ -196,12 +214,15 @@ class Places(Phase):
         view, place = self.view, order.refuge
         if place and order.misses < MISSES and not view.why_no_drop(order, place):
             return []
-        if (pause := self._pause_put_back(order, claims)) is not None:
-            return pause
-        for other in self.fleet.choice.to_set_down(order, claims.places):
+        failures = self._failures(order)
+        if view.may_interrupt and failures.is_paused(view.now_s):
+            claims.detained[order.robot] = failures.why
+            return [events.OrderRedirected(order.order_id, '', failures.why)] if place else []
+        for other in sorted(self.fleet.choice.to_set_down(order, claims.places),
+                            key=lambda slot: failures.slots_s.get(slot, -inf)):
             if other != place and not view.why_no_drop(order, other):
                 return self._redirect(order, [other], claims.places,
-                                      why_failed(order) or OrderReason.NEAREST_FREE())
+                                      failures.why or OrderReason.NEAREST_FREE())
         if place and view.may_interrupt and (
                 why := self.state.slots.why_taken(place, order.order_id)):
             return [events.OrderRedirected(order.order_id, '', why)]
@@ -210,20 +231,13 @@ class Places(Phase):
                 why=OrderReason.STORAGE_FULL(load=order.load)))
         return []
 
-    def _pause_put_back(self, order: OrderRecord, claims: Claims) -> Optional[Proposals]:
-        """Let a robot that has failed at a second slot wait out of the way; None if it goes on."""
-        name, now_s = order.order_id, self.view.now_s
-        if not self.view.may_interrupt:
-            return None
+    def _failures(self, order: OrderRecord) -> _Failures:
+        """Return where an order's load could not be put back, including its present slot."""
+        failures = self._failed.get(order.order_id) or _Failures()
         if order.refuge and (why := why_failed(order)):
-            slot, _, _ = self._failed.setdefault(name, _Failure(order.refuge, why, now_s))
-            if slot != order.refuge:
-                self._failed[name] = _Failure(slot, why, now_s + _PAUSE_S)
-                return [events.OrderRedirected(name, '', why)]
-        elif not order.refuge and name in self._failed and now_s < self._failed[name].retry_s:
-            claims.detained[order.robot] = self._failed[name].why
-            return []
-        return None
+            failures.slots_s[order.refuge], failures.why = self.view.now_s, why
+            self._failed[order.order_id] = failures
+        return failures
 
     def _redirect(self, order: OrderRecord, places: List[str], chosen: Set[str],
                   reason: str) -> Proposals:

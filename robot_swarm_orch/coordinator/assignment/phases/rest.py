@@ -75,6 +75,8 @@ class Rest(Phase):
         """Return whether a robot had better keep the charge that it would use to park."""
         plan, forecast = self.fleet.charging.plan, self.fleet.forecast
         is_low = name in plan.waiting or name in plan.cut_off
+        site, here = self.view.site, self.view.node(name)
+        must_leave = must_leave or site.is_in_area(here) or here in site.escape
         may_matter = bool(forecast.chargers) and not (must_leave or forecast.is_carefree(name))
         return (is_low or may_matter) and not forecast.affords_detour(name, node)
 
