@@ -19,6 +19,7 @@ from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, ROBOT
 from robot_swarm_orch.domain.orders import ADDED_FIELDS, Leg, Order, OrderKind, OrderSpec
 from robot_swarm_orch.sim.scenarios import load_scenario, parse_orders, run_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
 from robot_swarm_orch.sim.verification.random_operator import site_changes
 from robot_swarm_orch.sim.verification.random_operator.behavior import PERIOD_S, RandomOperator
@@ -171,3 +172,15 @@ def test_a_crash_is_saved_as_a_short_scenario_that_swarm_simulate_replays(
     ('--operator --shrink-runs -1', '0 or more')])
 def test_options_that_do_not_fit_are_explained(words, advice, capsys):
     assert main(['verify', *words.split()]) != 0 and advice in capsys.readouterr().err
+
+
+def test_a_coordinator_that_was_killed_before_a_restore_does_not_come_back_with_its_old_log():
+    run = Run(load_scenario({
+        'site': {'nodes': {'a': [0, 0], 'b': [8, 0]}, 'edges': [['a', 'b']]},
+        'robots': {'r1': {'at': 'a'}}, 'coordinators': 1, 'step_s': 0.1,
+        'events': [{'at_s': 2, 'inject': 'back_up'}, {'at_s': 3, 'kill': 'leader', 'for_s': 2},
+                   {'at_s': 4, 'inject': 'restore_without_enrolling', 'for_s': 4}]}))
+    run.advance(7)
+    assert not run.fleet.replicas
+    run.advance(3)
+    assert run.fleet.leader()

@@ -48,7 +48,7 @@ class Restores:
         self._fleet.names_groups = True  # robots have to tell the clusters apart
         self._routine: Optional[Waiting[None]] = None
         self._outbox: List[Tuple[float, Order]] = []
-        self._count = 0
+        self._count, self._are_lost = 0, False
         injector.each_step.append(self._step)
 
     def begin(self, fault: Fault, rng: Random, keeps_journals: bool, enrols: bool = True) -> str:
@@ -57,12 +57,15 @@ class Restores:
         self._injector.kept_down.update(self._fleet.hosts)
         for name in self._fleet.hosts:
             self._fleet.kill_replica(name)
-        self._outbox = []
+        self._outbox, self._are_lost = [], True
         self._routine = (self._restore(backup, fault.lasts_s, rng, keeps_journals) if enrols
                          else self._restore_only(backup, fault.lasts_s))
         return f'the backup of {made_s:.2f} s, after {fault.lasts_s:.2f} s'
 
     def _step(self) -> None:
+        if self._are_lost:  # a scenario may restart a coordinator that it had killed before
+            for name in list(self._fleet.replicas):
+                self._fleet.kill_replica(name)
         if self._routine is not None and next(self._routine, self) is self:
             self._routine = None
         leader, fleet = self._console.leader(), self._fleet
@@ -107,7 +110,7 @@ class Restores:
         self._start_from(backup)
 
     def _start_from(self, backup: StoredLog) -> None:
-        fleet, self._count = self._fleet, self._count + 1
+        fleet, self._count, self._are_lost = self._fleet, self._count + 1, False
         first = as_new_group(backup, f'restore {self._count}')
         fleet.judges.restored(first.snapshot, first.backup_index)
         for name, host in fleet.hosts.items():
