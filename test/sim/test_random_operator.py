@@ -19,8 +19,8 @@ from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, ROBOT
 from robot_swarm_orch.domain.orders import ADDED_FIELDS, Leg, Order, OrderKind, OrderSpec
 from robot_swarm_orch.sim.scenarios import load_scenario, parse_orders, run_scenario
-from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.verification.random_operator import site_changes
 from robot_swarm_orch.sim.verification.random_operator.behavior import PERIOD_S, RandomOperator
 from robot_swarm_orch.sim.verification.random_operator.trial import record
