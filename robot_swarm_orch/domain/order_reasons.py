@@ -57,6 +57,8 @@ class Bar(ReasonTable):
     CHARGING = _bar(NOBODY, INFO, 'charges', 'charge')
     APPOINTMENT = _bar(NOBODY, INFO, 'stays for an appointment', 'stay for appointments')
     LOW_BATTERY = _bar(NOBODY, WARNING, 'has too little battery', 'have too little battery')
+    BEYOND_RANGE = _bar(PERSON, ERROR, 'needs more than a full battery',
+                        'need more than a full battery')
     NO_ROUTE = _bar(PERSON, WARNING, 'has no open route there', 'have no open route there')
     NOT_ALLOWED = _bar(PERSON, ERROR, 'is not allowed there', 'are not allowed there')
     OUT_OF_REACH = _bar(PERSON, ERROR, 'cannot reach that height', 'cannot reach that height')
@@ -64,8 +66,6 @@ class Bar(ReasonTable):
                      'have no responding payload device')
     TOO_HEAVY = _bar(PERSON, ERROR, 'cannot carry {mass_kg:g} kg', 'cannot carry {mass_kg:g} kg')
     LACKS_TOOLS = _bar(PERSON, ERROR, 'lacks the tools ({tools})', 'lack the tools ({tools})')
-    BEYOND_RANGE = _bar(PERSON, ERROR, 'needs more than a full battery',
-                        'need more than a full battery')
 
 
 class Clause(ReasonTable):
