@@ -51,3 +51,11 @@ def test_every_lidar_and_base_is_drawn_and_so_are_the_other_features(
                 load_scenario(scenario)
                 missing -= traits_of(scenario)
     assert not missing
+
+
+def test_a_site_with_racks_gets_no_vehicle_that_has_no_room_for_height_and_side():
+    """The first draw of this seed needs three parameters, takes four, and knows no places."""
+    seed = 18500028
+    features = (*features_of(seed), *extras_of(seed), 'storage')
+    liberties = combination(seed, features, None)['robots']['agv3']['liberties']
+    assert liberties.get('action_parameters') != 4

@@ -46,6 +46,8 @@ def with_liberties(scenario: Document, has_slow_lanes: bool) -> Document:
         needed.add('maxSpeed')
     if site.rides:
         needed.add('initPosition')
+    if any(place.side for place in site.places.values()):
+        needed.add('side')
     rng, robots = Random(f'liberties {scenario["seed"]}'), dict(scenario['robots'])
     readers = scenario['pallets']['readers']
     for name in [name for name, robot in robots.items() if robot.get('vda5050')]:
@@ -66,7 +68,18 @@ def _not_obeyed(liberties: Document) -> Set[str]:
         fields.add('maxSpeed')
     if liberties.get('action_parameters', inf) < _INIT_POSITION_PARAMETERS:
         fields.add('initPosition')
+    if not _can_be_told_a_rack_place(liberties):
+        fields.add('side')
     return fields
+
+
+def _can_be_told_a_rack_place(liberties: Document) -> bool:
+    """Return whether a pick can name a rack place, or has room for its height and side."""
+    keys = {'height', 'side', *liberties.get('required_parameters', ())}
+    if liberties.get('version') != '3.0':
+        keys.update(('stationType', 'loadType'))
+    return ('stationName' not in liberties.get('unsupported_parameters', ())
+            or len(keys) <= liberties.get('action_parameters', inf))
 
 
 def reports_labels(liberties: Document) -> bool:
