@@ -60,6 +60,12 @@ def test_low_vehicles_that_share_a_limited_area_do_not_run_empty(seed):
     passed({**with_energy_conflicts(generate(seed)).scenario, 'checks': 'liveness'})
 
 
+def test_the_oldest_order_runs_during_a_long_queue_also_if_it_names_no_robot():
+    document = scenario('delivery_before_the_queue')
+    del document['orders'][0]['robot']
+    passed(document)
+
+
 def test_on_a_crowded_site_a_very_low_robot_sets_out_while_its_charger_is_in_use():
     run = Run(load_scenario(with_energy_conflicts(generate(17408168)).scenario))
     fleet = run.fleet

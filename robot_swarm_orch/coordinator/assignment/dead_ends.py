@@ -8,7 +8,8 @@ to it number (duration of an order) / (time per robot). More robots would only q
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
 very robot. A schedule finds a place to wait for one more. A crowded site counts as a single dead
 end, since each trip needs all its free nodes. No order begins while the charging plan has a robot
-that could not make way for it, and then reach its charger.
+that could not make way for it, and then reach its charger; during a long queue at the chargers,
+one at a time does.
 
 Otherwise an order waits only for orders that are about as urgent or more, and that still advance.
 There are finitely many of those, so none waits for ever.
@@ -16,7 +17,7 @@ There are finitely many of those, so none waits for ever.
 
 from collections import defaultdict
 from math import inf
-from typing import Callable, Collection, Dict, List, Tuple
+from typing import Callable, Dict, List, Optional, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
@@ -63,7 +64,8 @@ class DeadEndLimits:
         self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
         self._floors_s: Dict[Nodes, float] = {}
         self._emptiest = ''  # the robot for whose battery all orders are held back
-        self._exempt: Collection[str] = ()
+        self._exempt_order = ''
+        self._exempt_lane: Optional[Lane] = None
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
@@ -75,18 +77,20 @@ class DeadEndLimits:
         return (*site, *{self._at[name]: None for name in places_left(order) if name in self._at})
 
     def count(self, urgency_s: Callable[[OrderRecord], float], charges_first: str = '',
-              exempt: Collection[str] = ()) -> None:
+              exempt: Optional[Tuple[str, Lane]] = None) -> None:
         """
         Begin a decision with the orders that have a robot; see `Backlog.urgency_s`.
 
-        charges_first, exempt: `first` and `exempt` of the charging plan.
+        charges_first: `first` of the charging plan. exempt: an order that need not wait for that
+        robot, with its lane.
         """
         self._under_way.clear()
         self._floors_s.clear()
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
-        self._emptiest, self._exempt = charges_first, exempt
+        self._emptiest = charges_first
+        self._exempt_order, self._exempt_lane = exempt or ('', None)
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:
         """Count an order that gets a robot."""
@@ -105,7 +109,7 @@ class DeadEndLimits:
 
     def floor_s(self, lane: Lane) -> float:
         """Return the urgency that an order has to exceed to begin now [s]."""
-        if self._emptiest and lane.robot not in self._exempt:
+        if self._emptiest and lane != self._exempt_lane:
             return inf
         return max((self._floors_s.get(one, -inf) for one in lane.dead_ends), default=-inf)
 
@@ -115,7 +119,7 @@ class DeadEndLimits:
             dead_end = self._at.get(name)
             if dead_end in lane.dead_ends and urgency_s <= self._floors_s.get(dead_end, -inf):
                 return OrderReason.DEAD_END_BUSY(place=name, order=self._under_way[dead_end][0][1])
-        if self._emptiest and lane.robot not in self._exempt:
+        if self._emptiest and order.order_id != self._exempt_order:
             return OrderReason.CHARGING_FIRST(robot=self._emptiest,
                                               percent=100 * self._view.battery(self._emptiest))
         if urgency_s <= self._floors_s.get(_WHOLE_SITE, -inf):

@@ -47,7 +47,7 @@ class ChargingPlan:
     these is in danger of running empty. spare: free chargers that nobody needs. topping_up: robots
     that charge without need, and may get an order. first: a robot that has to reach a charger
     before any order begins, or ''. cut_off: low robots that have no route to any charger.
-    exempt: robots whose own orders need not wait for `first`.
+    allows_one: whether one order at a time may run in spite of `first`.
     """
 
     to_charge: Dict[str, str] = field(default_factory=dict)
@@ -59,7 +59,7 @@ class ChargingPlan:
     topping_up: Set[str] = field(default_factory=set)
     first: str = ''
     cut_off: List[str] = field(default_factory=list)
-    exempt: Collection[str] = ()
+    allows_one: bool = False
 
 
 def low_below(config: CoordinatorConfig, needed: float) -> float:

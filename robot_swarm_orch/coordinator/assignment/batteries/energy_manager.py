@@ -94,10 +94,10 @@ class EnergyManager:
         return decided
 
     def _hold_orders_for_queue(self) -> None:
-        """Let no order begin but those that name a robot in the queue, which only loses charge."""
+        """Let orders run one at a time while the queue is too long."""
         self._queue_hold.update()
         if (queue := self._queue_hold.robots) and not self.plan.first:
-            self.plan.first, self.plan.exempt = queue[0], queue
+            self.plan.first, self.plan.allows_one = queue[0], True
 
     # Orders to charge
 

@@ -15,7 +15,7 @@ from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set, Tup
 
 from robot_swarm_orch.config import PLAN
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
-from robot_swarm_orch.coordinator.assignment.backlog import NO_QUEUES, Queues
+from robot_swarm_orch.coordinator.assignment.backlog import Lane, NO_QUEUES, Queues
 from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.matching import Matching
@@ -240,8 +240,8 @@ class Match(Phase):
         offers = _Offers(fleet, round_)
         proposals = offers.check_held()
         held = set(offers.asked)
-        plan = fleet.charging.plan
-        fleet.starts.dead_ends.count(queue.urgency_s, plan.first, plan.exempt)
+        fleet.starts.dead_ends.count(queue.urgency_s, fleet.charging.plan.first,
+                                     self._exempt(held))
         bidders = self._bidders(available) if len(queue.backlog) else []
         free = [robot for robot in round_.unclaimed if not fleet.rules.why_no_order(robot.name)]
         is_due = self._allocator.is_due(free) or bool(offers.unheld)
@@ -264,6 +264,14 @@ class Match(Phase):
         round_.charge_targets = self._charge_targets(
             round_, queues, [robot for robot in free if robot.name not in round_.claims.robots])
         return proposals
+
+    def _exempt(self, held: Collection[str]) -> Optional[Tuple[str, Lane]]:
+        """Return the one order that may begin during a long queue at the chargers."""
+        queue = self.fleet.queue
+        if not self.fleet.charging.plan.allows_one or self.state.engaged:
+            return None
+        return next(((order.order_id, queue.backlog.lane(order.order_id))
+                     for order in queue.top(1, held)), None)
 
     def _allocate(self, round_: Round, offers: _Offers, robots: Sequence[Candidate],
                   queues: Queues) -> Proposals:
