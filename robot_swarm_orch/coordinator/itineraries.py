@@ -29,7 +29,8 @@ def itinerary_of(forecast: Forecast, plan: ChargingPlan, number: int) -> Itinera
     stops, use = () if order is None else stops_of(view, order), view.consumption(name)
     return Itinerary(stops, use.slowest_pace if stops and stops[0].is_loaded else use.pace,
                      plan.is_urgent or view.is_dense and bool(view.site.chargers),
-                     frozenset() if stops else forecast.out_of_range(name))
+                     frozenset() if stops else forecast.out_of_range(name),
+                     view.battery(name) / (use.drive * use.slowest_pace))
 
 
 class ExpectedWaits:

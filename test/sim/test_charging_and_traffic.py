@@ -197,3 +197,10 @@ def test_a_low_robot_that_is_cut_off_from_its_charger_parks_only_if_it_can_affor
         'events': [{'at_s': 0, 'block': 'n2-n3'}]}))
     run.advance(25)
     assert run.fleet.nearest_place('r1') == ('park' if parks else 'n2')
+
+
+@ROTATION
+def test_the_first_schedule_of_a_new_leader_sends_no_nearly_empty_robot_past_its_charger():
+    run = Run(load_scenario(with_energy_conflicts(generate(18900171)).scenario))
+    run.advance(36.0)
+    assert run.fleet.nearest_place('small001') == 'charger_3'

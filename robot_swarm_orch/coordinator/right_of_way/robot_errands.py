@@ -3,7 +3,7 @@
 """Describes each robot to the schedule: where its base ends, when it gets there, and its stops."""
 
 from itertools import pairwise
-from math import atan2, hypot
+from math import atan2, hypot, inf
 from typing import (
     AbstractSet, Callable, Dict, FrozenSet, List, Mapping, NamedTuple, Sequence, Tuple)
 
@@ -49,12 +49,14 @@ class Itinerary(NamedTuple):
 
     is_charge_short: whether a battery of the fleet could run empty if charging is put off.
     out_of_range: the next nodes to which it cannot afford to make way.
+    range_s: for how many seconds of moves its battery lasts.
     """
 
     stops: Tuple[Stop, ...] = ()
     pace: float = 1.0
     is_charge_short: bool = False
     out_of_range: FrozenSet[int] = frozenset()
+    range_s: float = inf
 
 
 class Base:
@@ -124,7 +126,7 @@ class RobotErrands:
 
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
                 shut: FrozenSet[Lane]) -> Errand:
-        order_stops, pace, is_charge_short, out_of_range = self._itinerary(request.number)
+        order_stops, pace, is_charge_short, out_of_range, _ = self._itinerary(request.number)
         intent = self._situation.intents.get(request.number)
         if intent is not None and request.goal < 0:
             order_stops = ()  # a loaded robot that charges or waits does not set out by itself

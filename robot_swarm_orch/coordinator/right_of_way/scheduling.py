@@ -44,6 +44,9 @@ _PATIENCE_PER_ROBOT_S = 0.025
 _LOST_SHARE, _LOST_S = 0.08, 15.0
 """This share of a fleet may be without a route for longer, since the others gain more [s]."""
 
+_RANGE_SHARE = 0.5
+"""No schedule begins that costs a nearly empty robot more of its range; first routes are poor."""
+
 _RESUME_S = 0.5
 """A schedule that was suspended is sought again after this long [s]."""
 
@@ -233,9 +236,21 @@ class Scheduling:
                 or len(plan.cut_off.keys() & self._trouble_s) > spared):
             self.is_in_force = False
             return
-        self.is_in_force |= len(self._trouble_s) <= spared
+        if not self.is_in_force and len(self._trouble_s) <= spared:
+            self.is_in_force = not any(map(self._risks_battery, self.bases))
         if self._trouble_s or self.plans.strayed:
             self._period_s = 0.5 * _PERIOD_S
+
+    def _risks_battery(self, robot: int) -> bool:
+        """Return whether a nearly empty robot's route to its charger takes much of its range."""
+        if self._inputs is None or not self._situation.is_urgent(robot):
+            return False
+        end, goal, drive_s = self.bases[robot].node, self._requests[robot].goal, 0.0
+        for move in self.plans.schedule.route(robot):
+            if end == goal:
+                break
+            end, drive_s = move.end, drive_s + move.drive_s
+        return 0.0 < _RANGE_SHARE * self._inputs.itinerary(robot).range_s < drive_s
 
     def _lacks_route(self, robot: int) -> bool:
         """Return whether a robot needs a route that the plan does not have."""
