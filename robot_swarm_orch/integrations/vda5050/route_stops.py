@@ -149,9 +149,14 @@ class RouteStops:
                 break
             ends.append(edge.b)
             room_m += edge.length_m
-        while ends and self._is_doorway(ends[-1]):
+        while ends and self._is_doorway(ends[-1]) and not self._must_stop_after(len(ends)):
             ends.pop()
         return len(ends)
+
+    def _must_stop_after(self, lanes: int) -> bool:
+        """Return whether the route ends or turns round there, as after backing out of a lane."""
+        route = self.route
+        return len(route) > lanes and route[lanes + 1:lanes + 2] in ((), route[lanes - 1:lanes])
 
     def planned(self, end: int, index: int) -> Nodes:
         """Return the route behind the last released node, which is its node number `index`."""

@@ -194,13 +194,17 @@ def test_a_vehicle_whose_base_was_cut_back_pauses_at_once():
     assert b'startPause' in told
 
 
-def test_no_order_ends_in_a_doorway():
+@pytest.mark.parametrize('route, waits_at', [
+    ((), 1), (tuple(range(7)), 1), ((0, 1, 2), 2), ((0, 1, 2, 1), 2)],
+    ids=['unknown', 'through', 'ends_there', 'turns_there'])
+def test_an_order_ends_in_a_doorway_only_if_the_route_stops_there(route, waits_at):
     site = load_site({
         'name': 'hall', 'nodes': {f'n{i}': [2.0 * i, 0.0] for i in range(7)},
         'edges': [[f'n{i}', f'n{i + 1}'] for i in range(6)],
         'devices': {'gate': {'nodes': ['n2'], 'opens_s': 3.0}}})
     rig, track = joined(site), Track(roadmap_of(site), CONFIG, range(7))
-    for held, end in (((0, 1, 2), 1), (range(7), 3)):
+    rig.vehicle._stops.route = route
+    for held, end in (((0, 1, 2), waits_at), (range(7), 3))[:1 + (waits_at == 1)]:
         rig.vehicle.released.abandon()
         rig.vehicle.drive(rig.vehicle.odometry(), track.base(frozenset(held), 0.0, 0.0), 1.0)
         assert rig.vehicle.committed[-1] == end
