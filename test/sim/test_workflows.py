@@ -179,6 +179,15 @@ def test_the_checker_finds_a_place_that_is_given_twice():
     assert checker.violations == ['x is given to b and c at once']
 
 
+def test_the_checker_sees_an_order_give_up_its_place_after_a_second_assignment():
+    checker = PlaceGroupChecker()
+    for status in (told('a', 1, 'ASSIGNED', 'the only idle robot'), told('a', 2, 'ACCEPTED'),
+                   told('a', 3, 'ASSIGNED', 'nearest'), told('a', 4, 'CARRYING', 'drop at x'),
+                   told('a', 5, 'CARRYING', 'nearest'), told('b', 5, 'CARRYING', 'drop at x')):
+        checker.feed(status)
+    assert not checker.violations
+
+
 def test_the_checker_lets_orders_queue_for_a_station():
     checker = PlaceGroupChecker()
     for status in told('a', 1, 'CARRYING', 'drop at x'), told('b', 2, 'CARRYING', 'drop at x'):

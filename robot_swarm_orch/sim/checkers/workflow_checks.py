@@ -22,7 +22,7 @@ class PlaceGroupChecker(Checker):
         """Know of no choice."""
         self.chosen: Dict[Tuple[str, str], str] = {}  # (order, step) -> the latest place
         self._held: Dict[str, Tuple[str, str]] = {}   # order -> (step, place)
-        self._first: Dict[Tuple[str, str], str] = {}  # (order, robot) -> reason at assignment
+        self._first: Dict[str, Dict[str, str]] = {}   # order -> robot -> reason at assignment
         self._newest = (0, 0)                         # term and log index
 
     def feed(self, status: OrderStatus, stations: Collection[str] = ()) -> None:
@@ -40,10 +40,13 @@ class PlaceGroupChecker(Checker):
         if status.state == OrderState.ASSIGNED and (
                 'visit' in told or not told and before[0] == 'visit'):  # a GO, PARK or ACT
             step = 'visit'
+        if status.state == OrderState.ACCEPTED:  # the same robot may get it for another reason
+            self._first.pop(name, None)
+        first = self._first.setdefault(name, {})
         if status.state == OrderState.ASSIGNED:
-            self._first.setdefault((name, status.robot), status.reason)
+            first.setdefault(status.robot, status.reason)
         # Trouble or a wait hides the place. The reason of the assignment shows only without one.
-        is_hidden = not told and status.reason != self._first.get((name, status.robot))
+        is_hidden = not told and status.reason != first.get(status.robot)
         place = told.get(step, before[1] if before[0] == step and is_hidden else '')
         if place and place not in stations:
             self.violations += [f'{place} is given to {other} and {name} at once'
