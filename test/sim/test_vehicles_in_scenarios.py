@@ -110,3 +110,18 @@ def test_a_vehicle_bids_by_its_factsheet_as_a_native_robot_by_its_parameters(lim
     assert offers({'vda5050': True}, limits) == pytest.approx(native_s)
     assert offers({'vda5050': True}, limits, (1, {'change_site': LARGER})) == pytest.approx(
         native_s)
+
+
+def test_a_vehicle_without_a_load_sensor_works_again_after_its_load_is_taken_off_in_a_restore():
+    move = {'kind': 'move', 'pick': 'west', 'drop': 'east'}
+    result = run_scenario(load_scenario({
+        'site': {'nodes': {'a': [0, 0], 'b': [12, 0]}, 'edges': [['a', 'b']],
+                 'places': {'west': ['station', 'a'], 'east': ['station', 'b']}},
+        'robots': {'agv': {'at': 'west', 'vda5050': True, 'liberties': {'omits': ['loads']}}},
+        'world': {'pick_s': 1, 'drop_s': 1}, 'step_s': 0.1, 'duration_s': 90, 'check_log': True,
+        'orders': [{**move, 'order_id': 'lost', 'at_s': 3},
+                   {**move, 'order_id': 'next', 'at_s': 40}],
+        'events': [{'at_s': 2, 'inject': 'back_up'},
+                   {'at_s': 8, 'inject': 'restore_backup', 'for_s': 3}],
+        'expect': [{'order': 'lost', 'state': 'any'}]}))
+    assert result.passed, result.summary()

@@ -224,7 +224,8 @@ class Why(ReasonTable):
     STRAY_LOAD = Row(PERSON, ERROR, 'is stopped{at}: it carries a load that belongs to no order, '
                      'so it gets no orders', '', 'if it is empty, check its load sensor; only if '
                      'a load is really on board, remove it by hand or deliver it with '
-                     '{swarm:unload {who} PLACE}', 'if it is empty, check its load sensor; '
+                     '{swarm:unload {who} PLACE}; if an emptied VDA 5050 vehicle reports no '
+                     '`loads`, restart its adapter', 'if it is empty, check its load sensor; '
                      'otherwise unload it, or remove the load by hand',
                      link='is stopped{at} with a load that belongs to no order')
     LOAD_KEPT = STRAY_LOAD.variant('is stopped{at}: its load was recorded at {recorded}, yet it '

@@ -29,6 +29,8 @@ from robot_swarm_orch.types import Mode, Order
 RESENDS_S = 12.0
 """The client has sent everything again within this time after a restore."""
 
+_NOTICE_S = 3.0  # a vehicle that senses its load has reported by then that it is gone
+
 
 class Restores:
     """
@@ -144,12 +146,27 @@ class Restores:
         state = yield from console.state()
         order = state.live.get(state.robots[robot].order_id)
         where = order and self._executions.whereabouts(order.order_id, order.place('pick'))
-        if self._floor.carries(robot) and where != robot:
+        is_unloaded = self._floor.carries(robot) and where != robot
+        if is_unloaded:
             world.unload_by_hand(world.index_of[robot], None)
         if order is not None and order.state in saga.IN_DOUBT:
             order_id, doubt = order.order_id, order.state
             yield from console.insist(_answer(order, where), lambda state: (
                 order_id not in state.live or state.live[order_id].state != doubt))
+        if is_unloaded and robot in self._fleet.bought:
+            yield from self._restart_if_loaded(robot)
+
+    def _restart_if_loaded(self, vehicle: str) -> Waiting[None]:
+        """Restart the adapter of an emptied vehicle that still counts as loaded, as `why` says."""
+        fleet = self._fleet
+
+        def is_empty() -> bool:
+            report = fleet.robots[vehicle].report
+            return report is None or not report.carrying
+        yield from self._console.wait(_NOTICE_S, is_empty)
+        if not is_empty():
+            fleet.kill_robot(vehicle)
+            fleet.restart_robot(vehicle)
 
     def _check_reported_work(self) -> Waiting[None]:
         yield from self._console.state()
