@@ -313,7 +313,8 @@ class Follower:
         if not self.reckoner.commanded.speed_mps and (
                 abs(error) < min(BEND_RAD, steer_room_rad(base, state))):
             self.reckoner.aligned_s = aligned_s + self.config.tick_s
-            self._is_aligned = self.reckoner.aligned_s > _ALIGN_S
+            must_face = base.final_yaw_rad is not None and not base.edges
+            self._is_aligned = self.reckoner.aligned_s > _ALIGN_S and not must_face
         if ends:
             speed = (self._next_speed(motion.speed_mps, SLOW_MPS, room, base.slack_m)
                      if self.reckoner.commanded.speed_mps > 0.0 else 0.0)

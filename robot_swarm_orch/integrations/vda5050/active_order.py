@@ -278,7 +278,9 @@ class ActiveOrder:
                 legs.append(leg)
                 if self._stops_after(index):
                     break
-        return Base(-1, tuple(legs), face, _SLACK_M)
+        base = Base(-1, tuple(legs), face, _SLACK_M)
+        base.final_yaw_rad = None if face is None else face.yaw_rad
+        return base
 
     @property
     def rate_radps(self) -> float:

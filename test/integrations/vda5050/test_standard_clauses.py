@@ -13,10 +13,11 @@ from math import pi
 from edge_rig import line_site
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.integrations.vda5050.conditions import warnings_of
 from robot_swarm_orch.integrations.vda5050.dialects import VERSIONS
 from robot_swarm_orch.integrations.vda5050.orders import order_of
-from robot_swarm_orch.types import LoadAction, LoadRequest
+from robot_swarm_orch.types import LoadAction, LoadRequest, Odometry, Pose, STANDSTILL
 from test_obeying import CORNER, edge, node, Obedient
 from vda_rig import address, VdaRig
 
@@ -49,6 +50,19 @@ def test_the_robot_turns_to_theta_on_the_first_node(count):
     assert [one['nodeId'] for one in robot.told['nodeStates']] == ['b'][:count - 1]
     assert robot.run(20.0, lambda: robot.agent.errand.is_idle)
     assert robot.told['lastNodeId'] == 'ab'[count - 1]
+
+
+# As above. A robot that only waits stops steering after a while; this one must not.
+def test_the_robot_keeps_turning_to_theta_however_long_its_base_takes_for_the_last_bit():
+    robot, config = robot_of('3.0'), RobotConfig()
+    robot.order([node('a', 0, 0.0, 0.0, theta=pi / 2)], [])
+    assert robot.run(1.0, lambda: robot.agent.errand.turning_at)
+    reckoner = Reckoner(config)
+    follower, pose = Follower(config, reckoner), Pose(0.0, 0.0, pi / 2 - 0.05)
+    for tick in range(round(4.0 / config.tick_s)):
+        body = Odometry(pose, STANDSTILL, tick * config.tick_s)
+        motion = follower.drive(body, robot.agent.errand.base(body), 1.0)
+    assert motion.yaw_rate_radps > 0.0
 
 
 # As above; 2.x: 6.10.2; 3.0: 6.6.2, the orientation is a condition of the traversal.
