@@ -188,6 +188,19 @@ def test_a_robot_spends_a_third_of_its_charge_on_parking_only_to_free_an_area(dr
     assert run.fleet.nearest_place('r1') == ('park' if parks else 'n2')
 
 
+def test_no_robot_parks_while_orders_wait_for_a_low_one():
+    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'n0': [-24, 0]}}
+    run = Run(load_scenario({
+        'site': site, 'step_s': 0.1, 'coordinators': 1, 'robot': {'battery_drive_h': 0.1},
+        'coordinator': {'park_after_s': 3, 'top_up_below': 0},
+        'robots': {'low': {'at': 'west', 'battery': 0.099}, 'full': {'at': 'east'}}}))
+    run.advance(10)
+    full = run.fleet.leading_replica().state.robots['full']
+    assert not full.parking
+    run.advance(30, until=lambda: full.parking)
+    assert full.parking == 'park'
+
+
 @pytest.mark.parametrize('battery, parks', [(0.06, False), (0.25, True)])
 def test_a_low_robot_that_is_cut_off_from_its_charger_parks_only_if_it_can_afford_to(battery,
                                                                                      parks):

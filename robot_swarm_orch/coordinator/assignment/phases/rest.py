@@ -72,11 +72,13 @@ class Rest(Phase):
         return places
 
     def _costs_too_much(self, name: str, node: int, must_leave: bool) -> bool:
-        """Return whether a robot had better keep the charge that it would use to park."""
+        """Return whether parking would cost a robot, or one that it moves, too much charge."""
         plan, forecast = self.fleet.charging.plan, self.fleet.forecast
         is_low = name in plan.waiting or name in plan.cut_off
         site, here = self.view.site, self.view.node(name)
         must_leave = must_leave or site.is_in_area(here) or here in site.escape
+        if plan.first and not (is_low or must_leave):  # the trip would do what an order does
+            return True
         may_matter = bool(forecast.chargers) and not (must_leave or forecast.is_carefree(name))
         return (is_low or may_matter) and not forecast.affords_detour(name, node)
 
