@@ -111,6 +111,14 @@ def test_a_lift_rides_with_a_robot_that_is_off_center_by_the_sites_error(error_m
     assert level_for_rider(site, site.devices[0], report) == level
 
 
+def test_a_lift_is_not_sent_back_for_a_rider_that_has_no_way_out():
+    site = house({'lift': 1}, footprint_radius_m=0.5, pose_error_m=0.1)
+    cabin = tuple(map(site.node_named, ('lift_g', 'lift_u')))
+    report = Report('r001', 1, 1, Mode.AUTOMATIC, 0, cabin, (), Pose(8.0, 2.0, 0.0))
+    assert [level_for_rider(site, site.devices[0], report, asked)
+            for asked in ('upper', 'ground', '')] == ['upper', 'ground', 'ground']
+
+
 @pytest.mark.parametrize('error_m, off_m, is_inside', [
     (0.1, 0.29, True), (0.1, 0.31, False), (0.4, 0.31, True), (0.4, 0.41, False)])
 def test_a_robot_that_rides_off_center_waits_for_the_door_and_learns_its_level(

@@ -230,7 +230,9 @@ class Devices:
             is_under_way = bool(door.asked) and _opening(door.state) != door.asked
             return level_for_comers(lift, now_s, stands_at, comers, is_under_way) or stands_at
         report = reports.get(number)
-        return stands_at if report is None else level_for_rider(self._site, lift, report)
+        if report is None:
+            return stands_at
+        return level_for_rider(self._site, lift, report, door.asked)
 
     def _route(self, report: Report) -> Sequence[int]:
         """Return the wanted nodes without the cabins that the route only passes close to."""

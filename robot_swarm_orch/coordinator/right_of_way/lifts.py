@@ -27,8 +27,13 @@ _LONG_TRIPS, _LONG_S = 4.0, 60.0
 """A wait is long after this many of the lift's longest trips, but not before this time [s]."""
 
 
-def level_for_rider(site: Site, lift: Device, report: Report) -> str:
-    """Return where a lift is to be open for the robot that owns it, by its report."""
+def level_for_rider(site: Site, lift: Device, report: Report, asked: str = '') -> str:
+    """
+    Return where a lift is to be open for the robot that owns it, by its report.
+
+    asked: where it was last sent. That holds for a rider without a way out, whose report names the
+    old level until a ride is over: going by it would send the lift back and forth.
+    """
     at = {node: level for level, node in lift.levels}
     pose = report.pose
 
@@ -45,7 +50,8 @@ def level_for_rider(site: Site, lift: Device, report: Report) -> str:
     landings = {other for node in at for other in _lanes_at(site).get(node, ())}
     outside = next((node for node in (*report.held, *report.wanted) if node in landings), -1)
     return next((level for level, node in lift.levels
-                 if node in report.held and site.is_edge(node, outside)), at[here])
+                 if node in report.held and site.is_edge(node, outside)),
+                asked if outside < 0 and asked else at[here])
 
 
 def _level_of(site: Site, report: Report) -> str:
