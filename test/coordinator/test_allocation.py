@@ -133,6 +133,14 @@ def test_a_robot_gets_only_what_it_can_finish_and_reach_a_charger_after():
         assert shared_out(robots, [order('o')], lambda _: lane) == {chosen: 'o'}
 
 
+@pytest.mark.parametrize('stop_share, lasts', [(1.0, False), (0.5, True)])
+def test_stops_take_less_of_a_slow_robots_range(stop_share, lasts):
+    lane = Lane(0, tail_s=60.0, stops_s=6.0)
+    robot = Candidate('slow', 50, 0.0, range_s=108.0, stop_share=stop_share)
+    assert robot.lasts(50.0, lane) == lasts
+    assert bool(shared_out([robot], [order('o')], lambda _: lane)) == lasts
+
+
 def test_a_robots_own_bid_counts_instead_of_the_leaders_estimate():
     near, far = Candidate('near', 1, 0.0), Candidate('far', 30, 0.0)
     assert shared_out([near, far], [order('o')]) == {'near': 'o'}

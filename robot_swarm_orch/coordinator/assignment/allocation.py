@@ -44,6 +44,7 @@ class Candidate(NamedTuple):
     time per second of route cost. is_full: it may begin an order that outlasts its battery.
     free_in_s: above 0 for a busy robot, which is described as it will be then.
     is_cut_off: it can reach no charger, so it keeps no charge for the way there.
+    stop_share: what a second of a stop costs it, as a share of a second of route cost.
     """
 
     name: str
@@ -59,6 +60,7 @@ class Candidate(NamedTuple):
     is_full: bool = False
     free_in_s: float = 0.0
     is_cut_off: bool = False
+    stop_share: float = 1.0
 
     def may(self, lane) -> bool:
         """Return whether the robot may do a lane's orders, its battery aside."""
@@ -81,7 +83,7 @@ class Candidate(NamedTuple):
     def lasts(self, way_s, lane) -> bool:
         """Return whether the battery is enough for a lane's orders, so far away [s]."""
         tail_s = min(lane.tail_s, lane.step_s) if self.is_full else lane.tail_s
-        tail_s -= lane.return_s * self.is_cut_off
+        tail_s -= lane.return_s * self.is_cut_off + lane.stops_s * (1.0 - self.stop_share)
         return not way_s + tail_s > self.range_s  # one that is not known (NaN) is
 
 
@@ -281,8 +283,8 @@ def allowed(robots, lanes, times_s, *, costs_s=None):
         limits = {}  # lanes that differ by place only ask the same
         for index in asks:
             limits.setdefault(lanes[index]._replace(
-                goal=0, tail_s=0.0, step_s=0.0, dead_ends=(), pick=None, return_s=0.0),
-                []).append(index)
+                goal=0, tail_s=0.0, step_s=0.0, dead_ends=(), pick=None, return_s=0.0,
+                stops_s=0.0), []).append(index)
         for lane, columns in limits.items():
             may_not = [row for row, robot in enumerate(robots) if not robot.may(lane)]
             if may_not:
@@ -294,6 +296,8 @@ def allowed(robots, lanes, times_s, *, costs_s=None):
         is_full = np.array([robot.is_full for robot in robots])[:, None]
         if any(is_cut_off := [robot.is_cut_off for robot in robots]):
             ranges_s = ranges_s + np.outer(is_cut_off, [lane.return_s for lane in lanes])
+        ranges_s = ranges_s + np.outer([1.0 - robot.stop_share for robot in robots],
+                                       [lane.stops_s for lane in lanes])
         result[costs_s + np.where(is_full, steps_s, tails_s) > ranges_s] = np.inf
     return result
 

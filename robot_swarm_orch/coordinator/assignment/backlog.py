@@ -101,6 +101,7 @@ class Lane(NamedTuple):
     unable: robots that were found unable to use their places, although others can.
     out_of_reach: the kinds of robots that cannot reach the height of a pick or drop.
     return_s: the part of `tail_s` that leads from the end to a charger, rounded down.
+    stops_s: the part of `tail_s` that stands for its stops, if it has one leg.
     """
 
     goal: int
@@ -116,6 +117,7 @@ class Lane(NamedTuple):
     unable: FrozenSet[str] = frozenset()
     out_of_reach: FrozenSet[str] = frozenset()
     return_s: float = 0.0
+    stops_s: float = 0.0
 
     @property
     def is_selective(self):

@@ -43,13 +43,13 @@ class Eligibility:
         """Return a robot that has reported, as the allocator sees it."""
         forecast, report = self._forecast, self._view.report(name)
         assert report is not None
-        node, now_s = self._view.node(name), self._view.now_s
+        node, now_s, use = self._view.node(name), self._view.now_s, self._view.consumption(name)
         return Candidate(
             name, node, report.pose.yaw_rad, self._no_device_until_s.get(name, -inf) <= now_s,
             *self._limits(name), forecast.range_s(name, report.battery),
             self._bids.offers(now_s, name, self._boot_of(name), node), self._view.kind(name),
-            self._view.consumption(name).pace, forecast.is_full(name),
-            is_cut_off=forecast.is_cut_off(name))
+            use.pace, forecast.is_full(name), is_cut_off=forecast.is_cut_off(name),
+            stop_share=use.drive / use.route)
 
     def for_orders(self, robot: Candidate) -> Candidate:
         """Return an idle robot; one that charges gets no order but one to charge."""

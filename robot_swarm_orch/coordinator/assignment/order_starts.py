@@ -9,7 +9,7 @@ from typing import Callable, Dict, FrozenSet, Iterable, List, NamedTuple, Option
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
-from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
+from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy, STOP_S
 from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
 from robot_swarm_orch.coordinator.assignment.place_groups import group_pick
 from robot_swarm_orch.coordinator.state import events, saga
@@ -87,7 +87,8 @@ class OrderStarts:
                     if len(once) > 1 else inf,
                     () if order.only_robot else self.dead_ends.of(order), pick,
                     self.unable.get(order.order_id, frozenset()), self._out_of_reach(order),
-                    self.energy.return_s(nodes) if len(once) == 1 else 0.0)
+                    self.energy.return_s(nodes) if len(once) == 1 else 0.0,
+                    STOP_S * len(nodes) if len(once) == 1 and self._site.chargers else 0.0)
 
     def demands_of(self, order: OrderRecord) -> Lane:
         """Return the part of an order's Lane that says which robots may ever do it."""
