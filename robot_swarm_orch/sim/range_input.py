@@ -17,7 +17,9 @@ class SimulatedRangeInput:
     """What one run of a robot's program knows of its lidars."""
 
     def __init__(self, lidars: Sequence[Lidar], stale_s: float):
-        """Start without any scan."""
+        """Start without any scan, also not one that was meant for an earlier process."""
+        for lidar in lidars:
+            lidar.drop_pending()
         self._lidars, self._stale_s = lidars, stale_s
         self._sensors = [RangeSensor(lidar.setup.model, stale_s) for lidar in lidars]
         self.has_clouds = any(lidar.setup.profile.rings_deg for lidar in lidars)

@@ -8,6 +8,7 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.ranging.sensor import RangeSensor
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.checkers.lidar_checks import BlindDrivingChecker
 from robot_swarm_orch.sim.engine.checkers.fleet_checker import FleetChecker
@@ -261,3 +262,13 @@ def test_a_tilted_cloud_shows_the_floor_where_its_mount_says():
 def test_a_wrong_mount_is_rejected(text, words):
     with pytest.raises(ConfigError, match=words):
         parse_lidars([text])
+
+
+def test_a_restarted_robot_gets_no_scan_that_was_taken_before_it_died(monkeypatch):
+    run = prepare('rplidar_a1', events=[{'at_s': 1, 'kill': 'r001', 'for_s': 5}])
+    run.advance(5.5)
+    taken_s, read = [], RangeSensor.read
+    monkeypatch.setattr(RangeSensor, 'read', lambda sensor, sweep, *more: (
+        taken_s.append(sweep.taken_s) or read(sensor, sweep, *more)))
+    run.advance(2)
+    assert min(taken_s) > 5.5
