@@ -90,7 +90,7 @@ class OrderDispatch:
         if order.is_over:
             if session.loads.is_running or not self._may_set_out() or self._is_at_end(base):
                 return
-            start = self._stops.start(self._node, pose)
+            start = self._stops.start_on(base.edges[0], self._node, pose)
         elif len(base.edges) > known and self._may_update:
             start = order.stops[-1]
         else:

@@ -9,6 +9,7 @@ from typing import List, Optional, Tuple
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.control.self_guided import CorridorLeg
+from robot_swarm_orch.edge.track.roadmap import Edge
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.integrations.vda5050.fallbacks import Concession, DEVIATION
 from robot_swarm_orch.integrations.vda5050.message_writer import MessageWriter
@@ -24,6 +25,7 @@ from robot_swarm_orch.types import Nodes, Pose
 ROUND_TRIP_S = 1.0
 """From the vehicle's report that it passed a node to the update that extends its base [s]."""
 
+_ASKEW = 0.1  # the sideways offset of an edge, as a share of its length, that needs a turn
 _ON_NODE_M = 0.02
 
 Stops = Tuple[Stop, ...]
@@ -52,9 +54,7 @@ class RouteStops:
         """
         conceded = self._session.fallbacks.made
         off_m = self._distance_m(node, pose)
-        # Without an allowed deviation, the vehicle's own tolerance decides whether it is there.
-        is_told = self._session.sheet.takes(DEVIATION) and (
-            Concession.NO_TOLERANCES not in conceded)
+        is_told = self._takes_deviation
         is_between = off_m > (self._config.position_error_m if is_told else _ON_NODE_M)
         may_be_temporary = not actions or not is_told and self.has_dock(node)
         if is_between and may_be_temporary and Concession.KNOWN_START not in conceded:
@@ -63,6 +63,26 @@ class RouteStops:
         else:
             stop = Stop(node, off_m + self._options.deviation_m, actions=actions)
         return self._facing(stop, pose)
+
+    def start_on(self, lane: Edge, node: int, pose: Pose) -> Stop:
+        """
+        Return the first stop of an order that goes along a lane.
+
+        Near the lane's end, an edge from beside it would point elsewhere, and the vehicle would
+        turn that way, even where it must not turn. A temporary node is put on the lane then.
+        """
+        stop = self.start(node, pose)
+        along_m, off_m = lane.along_m(pose.x_m, pose.y_m), abs(lane.left_m(pose.x_m, pose.y_m))
+        if (stop.at is None or not self._takes_deviation or off_m >= stop.deviation_m
+                or off_m <= _ASKEW * (lane.length_m - along_m)):
+            return stop
+        return replace(stop, at=(lane.x_m + along_m * lane.ux, lane.y_m + along_m * lane.uy))
+
+    @property
+    def _takes_deviation(self) -> bool:
+        """Return whether it is told how far off it may be; otherwise its own tolerance decides."""
+        return self._session.sheet.takes(DEVIATION) and (
+            Concession.NO_TOLERANCES not in self._session.fallbacks.made)
 
     def has_dock(self, node: int) -> bool:
         """Return whether a vehicle works off a node, where its docking has taken it."""

@@ -14,7 +14,7 @@ from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.integrations.vda5050.virtual import Faults
 from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualForks
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadStatus, Mode, Outcome
+from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadStatus, Mode, Outcome, Pose
 from vda_rig import CONFIG, VdaRig
 
 
@@ -208,6 +208,14 @@ def test_an_order_ends_in_a_doorway_only_if_the_route_stops_there(route, waits_a
         rig.vehicle.released.abandon()
         rig.vehicle.drive(rig.vehicle.odometry(), track.base(frozenset(held), 0.0, 0.0), 1.0)
         assert rig.vehicle.committed[-1] == end
+
+
+@pytest.mark.parametrize('x_m, start', [(1.0, (1.0, 0.05)), (1.94, (1.94, 0.0))])
+def test_an_order_that_resumes_near_the_end_of_a_lane_asks_for_no_turn(x_m, start):
+    site = line_site()
+    lane = Track(roadmap_of(site), CONFIG, range(2)).base(frozenset((0, 1)), 0.0, 0.0).edges[0]
+    stop = joined(site).vehicle._stops.start_on(lane, 0, Pose(x_m, 0.05, 0.0))
+    assert stop.at == pytest.approx(start) and stop.deviation_m > 0.05
 
 
 def test_a_released_way_stays_the_robots_when_its_goal_is_taken_away():
