@@ -54,7 +54,7 @@ def test_every_lidar_and_base_is_drawn_and_so_are_the_other_features(
 
 
 def test_a_site_with_racks_gets_no_vehicle_that_has_no_room_for_height_and_side():
-    """The first draw of this seed needs three parameters, takes four, and knows no places."""
+    """The first draw of this seed requires three parameters, and takes only four."""
     seed = 18500028
     features = (*features_of(seed), *extras_of(seed), 'storage')
     liberties = combination(seed, features, None)['robots']['agv3']['liberties']

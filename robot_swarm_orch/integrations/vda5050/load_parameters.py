@@ -59,7 +59,10 @@ class LoadParameters:
         for key in (*(self._standard if is_standard else ()), *needed):
             if key in defaults:
                 values.setdefault(key, defaults[key])
+        shelf = values.keys() & _SHELF
         for key in self._dispensable(request, values, spec):
+            if key == _STATION_NAME and not shelf <= values.keys():
+                continue  # only the name is left to tell the rack place
             is_unlisted = key not in listed and (is_bare or bool(listed))
             is_surplus = len(values) > sheet.action_parameters and key not in needed
             if is_unlisted or is_surplus and key not in _SHELF:
@@ -111,7 +114,7 @@ class LoadParameters:
         # A vehicle must learn the rack level somehow, or it would take another load.
         knows_places = any(one.key == _STATION_NAME for one in spec.parameters or ())
         if knows_places and _STATION_NAME in values and any(key in values for key in _SHELF):
-            keys = [EXPECTED_LOAD, *_SHELF, *self._standard]
+            keys = [EXPECTED_LOAD, *_SHELF, _STATION_NAME, *self._standard]
         ordered = dict(request.parameters).keys() - {EXPECTED_LOAD, *_SHELF}
         given = ordered | self._from_file(request).keys()
         return [key for key in keys if key in values and key not in given]

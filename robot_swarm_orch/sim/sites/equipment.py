@@ -74,12 +74,11 @@ def _not_obeyed(liberties: Document) -> Set[str]:
 
 
 def _can_be_told_a_rack_place(liberties: Document) -> bool:
-    """Return whether a pick can name a rack place, or has room for its height and side."""
+    """Return whether a pick has room for the height and side of a rack place."""
     keys = {'height', 'side', *liberties.get('required_parameters', ())}
     if liberties.get('version') != '3.0':
         keys.update(('stationType', 'loadType'))
-    return ('stationName' not in liberties.get('unsupported_parameters', ())
-            or len(keys) <= liberties.get('action_parameters', inf))
+    return bool(len(keys) <= liberties.get('action_parameters', inf))
 
 
 def reports_labels(liberties: Document) -> bool:
