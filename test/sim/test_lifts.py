@@ -14,7 +14,7 @@ from robot_swarm_orch.integrations.vda5050.navigation.lift_rides import arrival_
 from robot_swarm_orch.sim.checkers.door_checks import LiftChecker
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import Mode, Pose, Report
+from robot_swarm_orch.types import Mode, Odometry, Pose, Report, STANDSTILL
 
 
 def house(lifts, **more):
@@ -62,6 +62,18 @@ def test_robots_take_the_other_lift_while_one_is_out_of_order():
     cluster.run(300.0, until=lambda: len(cluster.client.done_s) >= 2)
     assert len(cluster.client.done_s) >= 2
     assert cluster.judges.violations() == []
+
+
+def test_a_robot_whose_route_is_cut_at_the_cabin_keeps_all_its_levels():
+    site = house({'lift': 1})
+    landing, below, above = map(site.node_named, ('g21', 'lift_g', 'lift_u'))
+    agent = SimFleet(site, 1, 1, OPTIONS).robots['r001'].agent
+    agent.book.mode, agent.book.held = Mode.AUTOMATIC, (landing, above, below)
+    track = Track(roadmap_of(site), agent.config, (landing, below))
+    agent.where.track, agent.where.is_inside = track, True
+    at_landing = Odometry(Pose(4.0, 2.0, 0.0), STANDSTILL, 0.0)
+    agent.reserved.hold(0.0, track, at_landing, at_landing, 0.0, None)
+    assert agent.book.held == (landing, above, below)
 
 
 @pytest.mark.tier('commit')

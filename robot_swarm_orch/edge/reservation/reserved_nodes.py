@@ -30,6 +30,20 @@ class PassingRequest(NamedTuple):
     route: Nodes
 
 
+def _with_whole_cabin(track: Track, held: FrozenSet[int], ahead: List[int]) -> List[int]:
+    """
+    Return a horizon with the other levels of a reserved lift cabin in which it ends.
+
+    The lane into a cabin locks all levels, but only the way out requests them. Without them, a
+    robot that is told to stop in the cabin could not enter it.
+    """
+    guards = track.roadmap.site.guards
+    if not ahead or ahead[-1] not in guards or ahead[-1] not in held:
+        return ahead
+    *before, end = ahead
+    return [*before, *sorted(guards[end].cabin - {end}), end]
+
+
 class ReservedNodes:
     """Keeps one robot's book in step with where it is and where it goes."""
 
@@ -131,7 +145,8 @@ class ReservedNodes:
               needed: List[int], ahead: List[int]) -> bool:
         """Keep what is needed or lies ahead, and let go of the rest; return whether none was."""
         book, where = self._book, self._where
-        in_order = self._with_passing([*self._following.kept(track), *needed, *ahead])
+        in_order = self._with_passing([*self._following.kept(track), *needed,
+                                       *_with_whole_cabin(track, held, ahead)])
         keep = set(in_order)
         if self._guide is not None:
             keep |= track.roadmap.locked_on(self._guide.committed, seen.pose.x_m, seen.pose.y_m)
