@@ -114,7 +114,7 @@ class LoadParameters:
         # A vehicle must learn the rack level somehow, or it would take another load.
         knows_places = any(one.key == _STATION_NAME for one in spec.parameters or ())
         if knows_places and _STATION_NAME in values and any(key in values for key in _SHELF):
-            keys = [EXPECTED_LOAD, *_SHELF, _STATION_NAME, *self._standard]
+            keys = [EXPECTED_LOAD, *_SHELF, *self._standard, _STATION_NAME]
         ordered = dict(request.parameters).keys() - {EXPECTED_LOAD, *_SHELF}
         given = ordered | self._from_file(request).keys()
         return [key for key in keys if key in values and key not in given]
