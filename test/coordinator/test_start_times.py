@@ -4,6 +4,7 @@
 
 import pytest
 from robot_swarm_orch.coordinator.assignment import diversions
+from robot_swarm_orch.coordinator.assignment.batteries import charging
 from test_floor_choices import loop, move, run
 
 pytestmark = pytest.mark.tier('commit')
@@ -55,6 +56,13 @@ def test_a_robot_that_tops_up_sets_out_once(sent):
     order = run(loop('R@t1 S@t0 P1@b0 C1@b1'), 170, {'r1': ('P1', 0.5)},
                 [move('a', 'R', 'S', not_before=130)])['a']
     assert sent[:2] == ['C1', 't1'] and picked_s(order) < 139
+
+
+def test_no_robot_sets_out_while_orders_wait_for_a_low_one(sent, monkeypatch):
+    monkeypatch.setattr(charging, 'first_to_charge', lambda *_: 'r1')
+    run(loop('R@t1 S@t0 P1@b0 C1@b1'), 30, {'r1': 'P1'}, [move('a', 'R', 'S', not_before=50)],
+        expect=[{'state': 'any'}, {'robot': 'r1', 'at': 'P1', 'from_s': 29}])
+    assert sent == []
 
 
 def test_orders_without_an_able_robot_do_not_keep_another_from_setting_out(sent):

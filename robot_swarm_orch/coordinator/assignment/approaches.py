@@ -53,7 +53,9 @@ class Approaches:
         """Return where some of the idle robots are to wait; taken: places that others get."""
         view = self._view
         self._review(idle)
-        if idle and view.now_s >= self._due_s and view.may_interrupt and not view.is_dense:
+        # While orders wait for a low robot, this trip would move it just as an order's does.
+        may_drive = view.may_interrupt and not (view.is_dense or self._fleet.charging.plan.first)
+        if idle and view.now_s >= self._due_s and may_drive:
             self._due_s = view.now_s + _PERIOD_S
             view.parts.containment.each(self._in_turn(self._unserved()),
                                         lambda order: self._begin(order, idle, taken))
