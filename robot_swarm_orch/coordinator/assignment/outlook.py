@@ -125,7 +125,7 @@ class _Answer:
         if order.robot:
             span = self._running(order)
         elif order.order_id in self._fleet.queue.backlog:
-            if self._fleet.charging.plan.first:  # no order begins until that robot charges
+            if self._fleet.charging.plan.first:  # orders wait for that robot, or run one by one
                 return None
             span = self._in_plan(order) or self._by_rank(order)
         else:

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Lane, NO_QUEUES, Queues
 from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
 from robot_swarm_orch.coordinator.assignment.claims import Claims
+from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing
 from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
@@ -240,10 +241,10 @@ class Match(Phase):
         offers = _Offers(fleet, round_)
         proposals = offers.check_held()
         held = set(offers.asked)
-        fleet.starts.dead_ends.count(queue.urgency_s, fleet.charging.plan.first,
-                                     self._exempt(held))
-        bidders = self._bidders(available) if len(queue.backlog) else []
         free = [robot for robot in round_.unclaimed if not fleet.rules.why_no_order(robot.name)]
+        fleet.starts.dead_ends.count(queue.urgency_s, fleet.charging.plan.first,
+                                     self._exempt(held, free))
+        bidders = self._bidders(available) if len(queue.backlog) else []
         is_due = self._allocator.is_due(free) or bool(offers.unheld)
         queues = offers.queues() if round_.unclaimed or bidders or is_due else NO_QUEUES
         if bidders and not fleet.bids.unsent:
@@ -265,13 +266,25 @@ class Match(Phase):
             round_, queues, [robot for robot in free if robot.name not in round_.claims.robots])
         return proposals
 
-    def _exempt(self, held: Collection[str]) -> Optional[Tuple[str, Lane]]:
-        """Return the one order that may begin during a long queue at the chargers."""
-        queue = self.fleet.queue
-        if not self.fleet.charging.plan.allows_one or self.state.engaged:
+    def _exempt(self, held: Collection[str],
+                free: Sequence[Candidate]) -> Optional[Tuple[str, Lane]]:
+        """
+        Return the one order that may begin during a long queue at the chargers.
+
+        It is the most urgent of those that a free robot can do. None may while another advances.
+        """
+        fleet, view, live = self.fleet, self.view, self.state.live
+        if not fleet.charging.plan.allows_one or any(
+                is_advancing(view, live[order_id]) for order_id in self.state.engaged):
             return None
-        return next(((order.order_id, queue.backlog.lane(order.order_id))
-                     for order in queue.top(1, held)), None)
+        queues = fleet.queue.backlog.look(view.now_ms, view.parts.ros_time(), held)
+        heads = [queues.order_ids(lane, 1)[0] for lane in range(len(queues.lanes))]
+        for order_id in fleet.time.within(
+                fleet.queue.backlog.most_urgent_first(heads, view.now_ms, view.parts.ros_time())):
+            with WorkingOn(live[order_id]):
+                if any(fleet.rules.way_s(one.name, live[order_id]) is not None for one in free):
+                    return order_id, fleet.queue.backlog.lane(order_id)
+        return None
 
     def _allocate(self, round_: Round, offers: _Offers, robots: Sequence[Candidate],
                   queues: Queues) -> Proposals:
