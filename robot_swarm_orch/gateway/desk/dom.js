@@ -147,10 +147,14 @@ export function pair(...fields) {
   return el('div', { className: 'pair' }, ...fields);
 }
 
+/** The input whose dialog was opened last. It is in no document, so without this it could be garbage collected.
+ * @type {HTMLInputElement | undefined} */
+let fileInput;
+
 /** Let the user choose files. @param {Record<string, any>} set @param {(files: File[]) => unknown} take */
 export function chooseFiles(set, take) {
-  const input = el('input', { type: 'file', ...set, onchange: () => take([...input.files ?? []]) });
-  input.click();
+  fileInput = el('input', { type: 'file', ...set, onchange: () => take([...fileInput?.files ?? []]) });
+  fileInput.click();
 }
 
 /** @param {number} milliseconds */
