@@ -45,7 +45,8 @@ def add_bench(verbs: Subcommands) -> None:
         ).add_subparsers(metavar='BENCHMARK', required=True)
     for kind, declared in BENCHMARKS.items():
         summary, _, more = (getdoc(kind) or '').partition('\n\n')
-        command = parts.add_parser(declared.name, help=summary[0].lower() + summary[1:-1],
+        initial = summary[0] if summary[:2].isupper() else summary[0].lower()  # keeps "CPU"
+        command = parts.add_parser(declared.name, help=initial + summary[1:-1],
                                    description=' '.join(more.split()) or summary)
         options = [one for one in fields(kind) if one.metadata]
         # `one_of` marks options that exclude each other, and says whether one is required.
