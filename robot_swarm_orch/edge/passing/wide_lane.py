@@ -149,9 +149,30 @@ class WideLane:
             traffic = [one for one in self._traffic(frozenset(held)) if one.node in usable]
             is_near = self._conflicts(points, off_m, traffic, PLANNED_TOLERANCE_M).any(axis=0)
             if not is_near.any():
-                return tuple(held)
+                return self._with_approaches_locked(points, off_m, tuple(held), usable)
             held.append(min((np.abs(points - one.end).min(), one.node)
                             for one in compress(traffic, np.asarray(is_near)))[1])
+
+    def _with_approaches_locked(self, points: np.ndarray, off_m: np.ndarray, held: Nodes,
+                                usable: Container[int]) -> Nodes:
+        """
+        Add the usable nodes that keep traffic away whose own node is not usable, such as a door.
+
+        A robot on a lane to that node has to hold the lane's other locks until it has left them.
+        """
+        def conflicts(nodes: Nodes) -> np.ndarray:
+            return self._conflicts(points, off_m, self._traffic(frozenset(nodes)),
+                                   PLANNED_TOLERANCE_M)
+        found, roadmap = conflicts(held), self.roadmap
+        ends = {one.node for one in compress(self._traffic(frozenset(held)),
+                                             np.asarray(found.any(axis=0)))}
+        locks = {node for end in ends for start in roadmap.into(end)
+                 for node in roadmap.edge(start, end).lock if node in usable}
+        count = found.sum()
+        for node in sorted(locks.difference(held)):
+            if (fewer := conflicts((*held, node)).sum()) < count:
+                held, count = (*held, node), fewer
+        return held
 
     def reservable(self) -> AbstractSet[int]:
         """Return all nodes that the robot could need here and may request."""

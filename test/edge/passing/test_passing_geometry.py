@@ -29,6 +29,18 @@ def crooked_grid(rng):
         'edges': [[*lane, {'free_m': rng.uniform(0.5, 4.0, 2).tolist()}] for lane in lanes]}))
 
 
+def test_a_pass_beside_the_lane_to_a_door_locks_the_node_that_keeps_that_lane_empty():
+    site = load_site({
+        'nodes': {'fork': [5.42, 0], 'west': [2.43, 0], 'door': [5.42, 2.73],
+                  'beside': [6.92, 1.37]},
+        'edges': [['fork', 'west'], ['fork', 'door'], ['door', 'beside']],
+        'devices': {'gate': {'kind': 'door', 'nodes': ['door']}}, 'passing': {'free_m': 3.0}})
+    lane = WideLane(Roadmap(site), 'r', tuple(map(site.node_named, ('fork', 'west'))), ROOM_M)
+    point, usable = np.array([5.1 + 0.15j]), lane.reservable()
+    assert lane.is_clear(point, usable).all()
+    assert lane.is_clear(point, set(lane.locks(point, usable))).all()
+
+
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(5))
 def test_two_robots_that_could_touch_need_a_common_node(seed):
