@@ -163,16 +163,18 @@ class WideLane:
         def conflicts(nodes: Nodes) -> np.ndarray:
             return self._conflicts(points, off_m, self._traffic(frozenset(nodes)),
                                    PLANNED_TOLERANCE_M)
-        found, roadmap = conflicts(held), self.roadmap
-        ends = {one.node for one in compress(self._traffic(frozenset(held)),
-                                             np.asarray(found.any(axis=0)))}
-        locks = {node for end in ends for start in roadmap.into(end)
-                 for node in roadmap.edge(start, end).lock if node in usable}
-        count = found.sum()
-        for node in sorted(locks.difference(held)):
-            if (fewer := conflicts((*held, node)).sum()) < count:
-                held, count = (*held, node), fewer
-        return held
+        is_near = np.asarray(conflicts(held).any(axis=0))
+        if not is_near.any():
+            return held
+        ends = {one.node for one in compress(self._traffic(frozenset(held)), is_near)}
+        extra = {node for start, end in self._lanes_near() if end in ends
+                 for node in self.roadmap.edge(start, end).lock
+                 if node in usable and node not in held}
+        fewest = conflicts((*held, *extra)).sum()
+        for node in sorted(extra):
+            if conflicts((*held, *extra - {node})).sum() <= fewest:
+                extra.remove(node)
+        return (*held, *sorted(extra))
 
     def reservable(self) -> AbstractSet[int]:
         """Return all nodes that the robot could need here and may request."""

@@ -41,6 +41,18 @@ def test_a_pass_beside_the_lane_to_a_door_locks_the_node_that_keeps_that_lane_em
     assert lane.is_clear(point, set(lane.locks(point, usable))).all()
 
 
+def test_a_pass_beside_a_one_way_lane_to_a_taken_node_locks_enough_to_be_clear():
+    site = load_site({
+        'nodes': {'a': [0, 0], 'b': [4.4, 1.6], 'c': [-1.8, 0.7], 'd': [-4.3, 1.8],
+                  'e': [3.8, -0.9], 'taken': [-0.8, 2.7]},
+        'edges': [['a', 'b'], ['a', 'c'], ['c', 'd'], ['b', 'e'], ['c', 'taken'],
+                  ['taken', 'e', 'oneway']], 'passing': {'free_m': 3.0}})
+    lane = WideLane(Roadmap(site), 'r', tuple(map(site.node_named, 'ab')), 0.85)
+    point, usable = np.array([3.69 + 2.52j]), lane.reservable() - {site.node_named('taken')}
+    assert lane.is_clear(point, usable).all()
+    assert lane.is_clear(point, set(lane.locks(point, usable))).all()
+
+
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(5))
 def test_two_robots_that_could_touch_need_a_common_node(seed):
