@@ -153,7 +153,8 @@ let fileInput;
 
 /** Let the user choose files. @param {Record<string, any>} set @param {(files: File[]) => unknown} take */
 export function chooseFiles(set, take) {
-  fileInput = el('input', { type: 'file', ...set, onchange: () => take([...fileInput?.files ?? []]) });
+  const input = el('input', { type: 'file', ...set, onchange: () => take([...input.files ?? []]) });
+  fileInput = input;
   fileInput.click();
 }
 
