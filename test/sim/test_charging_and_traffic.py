@@ -66,22 +66,37 @@ def test_the_oldest_order_runs_during_a_long_queue_also_if_it_names_no_robot():
     passed(document)
 
 
-def test_during_a_long_queue_orders_begin_by_age_and_skip_one_that_nobody_can_do():
-    bays, batteries = range(6), (0.13, 0.15, 0.17, 0.19, 0.21, 1.0)
+def six_robots_and_one_charger(batteries, first_at, **more):
+    bays = range(6)
     site = {'nodes': {'plug': [-3, 0], **{f'n{i}': [3 * i, 0] for i in bays},
                       **{f'p{i}': [3 * i, 3] for i in bays}},
             'edges': [['plug', 'n0'], *([f'n{i - 1}', f'n{i}'] for i in bays[1:]),
                       *([f'n{i}', f'p{i}'] for i in bays)],
             'places': {'plug': ['charger', 'plug'],
                        **{f'p{i}': ['parking', f'p{i}'] for i in bays}}}
-    names = ['o1', 'o2', 'o3', 'o4']
-    run = Run(load_scenario({
+    return Run(load_scenario({
         'site': site, 'step_s': 0.1, 'coordinators': 1, 'robot': {'battery_drive_h': 0.1},
-        'robots': {f'r{i}': {'at': f'p{i}', 'battery': batteries[i]} for i in bays},
-        'events': [{'at_s': 0, 'drain': 'r4'}],
-        'orders': [{'order_id': 'blocked', 'kind': 'go', 'drop': 'p4', 'robot': 'r4', 'at_s': 2},
-                   *({'order_id': name, 'kind': 'go', 'drop': 'p5', 'at_s': 3 + number / 4}
-                     for number, name in enumerate(names))]}))
+        'robots': {f'r{i}': {'at': f'p{i}' if i else first_at, 'battery': batteries[i]}
+                   for i in bays}, **more}))
+
+
+def test_during_a_long_queue_an_order_for_the_robot_that_charges_holds_up_no_other():
+    run = six_robots_and_one_charger((0.45, 0.15, 0.16, 0.17, 0.18, 1.0), 'plug', orders=[
+        {'order_id': 'blocked', 'kind': 'go', 'drop': 'p0', 'robot': 'r0', 'at_s': 2},
+        {'order_id': 'next', 'kind': 'go', 'drop': 'p5', 'robot': 'r5', 'at_s': 4}])
+    run.advance(3)
+    state = run.fleet.leading_replica().state
+    run.advance(5, until=lambda: bool(state.engaged))
+    assert list(state.engaged) == ['next']
+
+
+def test_during_a_long_queue_orders_begin_by_age_and_skip_one_that_nobody_can_do():
+    names = ['o1', 'o2', 'o3', 'o4']
+    run = six_robots_and_one_charger(
+        (0.13, 0.15, 0.17, 0.19, 0.21, 1.0), 'p0', events=[{'at_s': 0, 'drain': 'r4'}],
+        orders=[{'order_id': 'blocked', 'kind': 'go', 'drop': 'p4', 'robot': 'r4', 'at_s': 2},
+                *({'order_id': name, 'kind': 'go', 'drop': 'p5', 'at_s': 3 + number / 4}
+                  for number, name in enumerate(names))])
     run.advance(3)
     state, begun = run.fleet.leading_replica().state, {}
     run.every(0.1, lambda: begun.update(dict.fromkeys(sorted(state.engaged))))

@@ -271,7 +271,8 @@ class Match(Phase):
         """
         Return the one order that may begin during a long queue at the chargers.
 
-        It is the most urgent of those that a free robot can do. None may while another advances.
+        It is the most urgent of those that a free robot can do, also if it is a little early for
+        its appointment. None may while another advances.
         """
         fleet, view, live = self.fleet, self.view, self.state.live
         if not fleet.charging.plan.allows_one or any(
@@ -279,11 +280,14 @@ class Match(Phase):
             return None
         queues = fleet.queue.backlog.look(view.now_ms, view.parts.ros_time(), held)
         heads = [queues.order_ids(lane, 1)[0] for lane in range(len(queues.lanes))]
+        robots = list(map(fleet.rules.for_orders, free))
         for order_id in fleet.time.within(
                 fleet.queue.backlog.most_urgent_first(heads, view.now_ms, view.parts.ros_time())):
-            with WorkingOn(live[order_id]):
-                if any(fleet.rules.way_s(one.name, live[order_id]) is not None for one in free):
-                    return order_id, fleet.queue.backlog.lane(order_id)
+            order, lane = live[order_id], fleet.queue.backlog.lane(order_id)
+            with WorkingOn(order):
+                if any((way_s := fleet.rules.way_s(one.name, order)) is not None
+                       and one.lasts(way_s, lane) for one in robots):
+                    return order_id, lane
         return None
 
     def _allocate(self, round_: Round, offers: _Offers, robots: Sequence[Candidate],
