@@ -57,6 +57,20 @@ def test_a_recovery_switches_the_robot_off_and_carries_it_to_the_named_place():
     assert run.fleet.robots['r1'].agent is None
 
 
+def test_a_recovery_switches_a_vehicle_off_also_if_it_is_carried_only_a_little():
+    run = start(20, robots={'r1': {'at': 'park_1', 'vda5050': True}}, events=[
+        {'at_s': 1, 'submit': {'order_id': 'a', 'kind': 'go', 'drop': 'dock_2'}}])
+    world = run.fleet.world
+    run.advance(10, until=lambda: world.v[0] > 0.1)
+    node = world.site.node_near(world.x[0], world.y[0])
+    run.fleet.kill_robot('r1')
+    run.director.client._carry('r1', [node])
+    run.advance(2)
+    # The base still obeys the commands that were within its actuation delay.
+    assert [world.x[0], world.y[0]] == pytest.approx(world.site.xy[node].tolist(), abs=0.2)
+    assert not world.v[0]
+
+
 def test_queries_are_answered_from_the_state_and_the_event_log():
     run, result = play(3, {'submit': move('a', 'rack_a', 'dock_1', load_id='P')},
                        {'send': {'drain': {'robot': 'r1'}}},

@@ -96,6 +96,8 @@ class RequestClient:
     def _carry(self, robot: str, nodes: Iterable[int]) -> None:
         """Set a robot down on the first node that is in no door or lift, or else off the site."""
         world = self._fleet.world
+        if vehicle := self._fleet.vehicles.by_name.get(robot):
+            vehicle.robot.reboot()  # it is switched off first, however short the way is
         by_hand.take_away(world, robot)
         for node in nodes:
             if world.site.is_point(node) and world.site.successors[node] and not any(
