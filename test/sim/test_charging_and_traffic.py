@@ -41,7 +41,7 @@ def stays(track, place='charger'):
     return [list(samples) for at, samples in groupby(track, lambda one: one[1]) if at == place]
 
 
-@pytest.mark.tier('rotation', only='orders_cut_turns_short')
+@pytest.mark.tier('rotation', only='orders_cut_turns_short|robot_trapped_on_a_charger')
 @pytest.mark.parametrize('name', sorted(path.stem for path in FOLDER.glob('*.yaml')))
 def test_orders_are_done_and_batteries_last(name):
     passed(scenario(name))

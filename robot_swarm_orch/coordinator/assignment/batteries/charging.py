@@ -125,6 +125,7 @@ class _Round:
             elif not self._send(name, self._jammed):  # so that traffic control makes way for it
                 self._plan.waiting.append(name)
         self._leave_areas()
+        self._avoid_trapped_robots()
         self._make_room_for_orders(wanted)
         if not wanted and not self._plan.waiting:
             failed = self._forecast.health.failed
@@ -158,6 +159,37 @@ class _Round:
                 self._plan.to_charge[robot] = better
                 self._free = [name for name in self._free if name != better]
                 del self._holders[charger]
+
+    def _avoid_trapped_robots(self) -> None:
+        """
+        Give a very low robot an unused charger nearby if traffic has pushed another onto its own.
+
+        In a dead end, it would have to back off to let that one out, and then come back.
+        """
+        forecast, view = self._forecast, self._view
+        for charger, robot in list(self._holders.items()):
+            node = forecast.node_at[charger]
+            if (charger not in self._holders or not self._has_trapped_robot(node, robot)
+                    or not forecast.is_very_low(robot)):
+                continue
+            unused = [name for name, holder in self._holders.items()
+                      if holder != robot and self._yields_return(holder, robot, True)
+                      and not self._has_trapped_robot(forecast.node_at[name], holder)]
+            other = forecast.best(robot, [*self._free, *unused])
+            start = view.node(robot)
+            if other and (view.way_s(robot, start, forecast.node_at[other])
+                          <= view.way_s(robot, start, node) + SWAP_S):
+                if other in unused:
+                    self._vacate(other, self._holders[other], robot)
+                elif self._send(robot, [other]):
+                    self._free.remove(other)
+
+    def _has_trapped_robot(self, node: int, holder: str) -> bool:
+        """Return whether a robot other than a charger's holder is on its node, in a dead end."""
+        keeper = self._state.keeper
+        owner = keeper.names[keeper.owner[node]] if node in keeper.owner else holder
+        return (owner != holder and self._view.node(owner) == node
+                and len(self._view.site.successors[node]) == 1)
 
     def _top_up(self, robots: Sequence[str]) -> None:
         """Send the emptiest robots to spare chargers, or have one vacated for them."""
