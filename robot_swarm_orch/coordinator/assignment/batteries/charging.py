@@ -112,6 +112,8 @@ class _Round:
              may_top_up: Sequence[str]) -> ChargingPlan:
         needy = self._needy(robots, low)
         self._find_free()
+        if self._view.may_interrupt:
+            self._avoid_trapped_robots(needy)
         queue = ChargerQueue(self._forecast, self._config, needy, list(self._holders.values()))
         for name in queue.robots:
             if (len(self._plan.to_charge) + len(self._plan.leaving) >= AT_ONCE
@@ -125,7 +127,6 @@ class _Round:
             elif not self._send(name, self._jammed):  # so that traffic control makes way for it
                 self._plan.waiting.append(name)
         self._leave_areas()
-        self._avoid_trapped_robots()
         self._make_room_for_orders(wanted)
         if not wanted and not self._plan.waiting:
             failed = self._forecast.health.failed
@@ -149,10 +150,7 @@ class _Round:
             if (intent is None or intent.stage is Stage.SETTLED or robot not in self._plan.busy
                     or not forecast.is_in_the_way(robot, charger)):
                 continue
-            here = self._charger_at.get(view.node(robot), '')
-            is_free = here and not (here in self._holders or self._is_kept(here)
-                                    or self._state.slots.aims_at(here))
-            better = forecast.best(robot, [charger, *self._free, *[here] * bool(is_free)])
+            better = forecast.best(robot, [charger, *self._free, *self._free_under(robot)])
             if not better or forecast.is_in_the_way(robot, better):
                 continue
             if view.may_return(robot) or not forecast.areas_to(robot, better):
@@ -160,36 +158,47 @@ class _Round:
                 self._free = [name for name in self._free if name != better]
                 del self._holders[charger]
 
-    def _avoid_trapped_robots(self) -> None:
+    def _free_under(self, robot: str) -> List[str]:
+        """Return the charger on which a robot stands, if nobody has a claim to it."""
+        here = self._charger_at.get(self._view.node(robot), '')
+        is_free = here and not (here in self._holders or self._is_kept(here)
+                                or self._state.slots.aims_at(here))
+        return [here] if is_free else []
+
+    def _avoid_trapped_robots(self, needy: Sequence[str]) -> None:
         """
         Give a very low robot an unused charger nearby if traffic has pushed another onto its own.
 
-        In a dead end, it would have to back off to let that one out, and then come back.
+        In a dead end, it would have to back off to let that one out, and then come back. Only
+        emptier robots among the needy go first.
         """
         forecast, view = self._forecast, self._view
         for charger, robot in list(self._holders.items()):
-            node = forecast.node_at[charger]
-            if (charger not in self._holders or not self._has_trapped_robot(node, robot)
-                    or not forecast.is_very_low(robot)):
+            if not (robot in self._plan.busy and charger in self._holders
+                    and self._has_trapped_robot(charger, robot) and forecast.is_very_low(robot)
+                    and all(view.battery(robot) <= view.battery(name) for name in needy)):
                 continue
             unused = [name for name, holder in self._holders.items()
-                      if holder != robot and self._yields_return(holder, robot, True)
-                      and not self._has_trapped_robot(forecast.node_at[name], holder)]
-            other = forecast.best(robot, [*self._free, *unused])
+                      if self._yields_return(holder, robot, is_endangered=True)
+                      and not self._has_trapped_robot(name, holder, robot)]
+            other = forecast.best(robot, [*self._free, *self._free_under(robot), *unused])
             start = view.node(robot)
-            if other and (view.way_s(robot, start, forecast.node_at[other])
-                          <= view.way_s(robot, start, node) + SWAP_S):
-                if other in unused:
-                    self._vacate(other, self._holders[other], robot)
-                elif self._send(robot, [other]):
-                    self._free.remove(other)
+            if not other or (view.way_s(robot, start, forecast.node_at[other])
+                             > view.way_s(robot, start, forecast.node_at[charger]) + SWAP_S):
+                continue
+            if other in unused:
+                self._vacate(other, self._holders[other], robot)
+            elif self._send(robot, [other]):
+                self._free = [name for name in self._free if name != other]
 
-    def _has_trapped_robot(self, node: int, holder: str) -> bool:
-        """Return whether a robot other than a charger's holder is on its node, in a dead end."""
-        keeper = self._state.keeper
-        owner = keeper.names[keeper.owner[node]] if node in keeper.owner else holder
-        return (owner != holder and self._view.node(owner) == node
-                and len(self._view.site.successors[node]) == 1)
+    def _has_trapped_robot(self, charger: str, *welcome: str) -> bool:
+        """Return whether a charger is in a dead end, and a robot other than these is on it."""
+        keeper, node = self._state.keeper, self._forecast.node_at[charger]
+        if node not in keeper.owner:
+            return False
+        owner, successors = keeper.names[keeper.owner[node]], self._view.site.successors
+        is_dead_end = len(successors[node]) == 1 and node in successors[successors[node][0]]
+        return is_dead_end and owner not in welcome and self._view.node(owner) == node
 
     def _top_up(self, robots: Sequence[str]) -> None:
         """Send the emptiest robots to spare chargers, or have one vacated for them."""
