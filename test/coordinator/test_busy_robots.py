@@ -126,3 +126,20 @@ def test_without_topping_up_they_stay_where_they_are():
 def test_a_robot_that_tops_up_takes_an_order_at_once():
     order, = top_up(60, [0.35], [{'kind': 'move', 'pick': 'a', 'drop': 'b', 'at_s': 55}]).orders
     assert next(time_s for time_s, _, robot in order.history if robot) < 56
+
+
+def test_a_robot_that_rides_a_lift_keeps_its_order():
+    nodes = {f'{name}{level}': [x_m, 20 * level + y_m] for level in (0, 1) for name, x_m, y_m in (
+        ('cabin', 0, 0), ('hall', 3, 0), ('near', 6, 0), ('far', 3, 4))}
+    site = {'nodes': nodes,
+            'edges': [[f'hall{level}', f'{name}{level}']
+                      for level in (0, 1) for name in ('cabin', 'near', 'far')],
+            'places': {'near': ['parking', 'near0'], 'far': ['parking', 'far0'],
+                       'up': ['station', 'near1']},
+            'devices': {'lift': {'kind': 'lift', 'opens_s': 2, 'rides_s': 12,
+                                 'nodes': {'ground': 'cabin0', 'first': 'cabin1'}}}}
+    result = run_scenario(load_scenario({
+        'site': site, 'robots': {'rider': {'at': 'near'}, 'other': {'at': 'far'}},
+        'step_s': 0.1, 'coordinators': 1, 'duration_s': 35,
+        'orders': [{'order_id': 'up', 'kind': 'go', 'drop': 'up'}]}))
+    assert result.passed and result.orders[0].robot == 'rider', result.summary()

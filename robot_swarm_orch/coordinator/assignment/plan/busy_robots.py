@@ -4,7 +4,7 @@
 Predicts when and where busy robots will be free.
 
 A robot that is held up is expected to stay so, and the longer the more. Its orders that have not
-begun therefore go elsewhere, whatever the cause.
+begun therefore go elsewhere, whatever the cause. A lift ride is no hold-up.
 """
 
 from math import inf
@@ -121,12 +121,20 @@ class BusyRobots:
         step, left_s = (order.order_id, order.state), ahead[1].leave_s
         progress = (last.progress.at(now_s, left_s) if last and last.progress.step == step
                     else _Progress(step, now_s + 2.0 * left_s, left_s, now_s))
+        if self._has_lift(name):  # it stands, but is being served; `late_s` bounds that
+            progress = progress._replace(advanced_s=now_s)
         delay_s, end = progress.delay_s(now_s), ahead[-1]
         free_in_s = delay_s + (end.leave_s if order.leg_kind == OrderKind.MOVE else end.arrive_s)
         self._predictions[name] = _Prediction(
             progress, now_s + max(_FRESH_S, _FRESH_SHARE * left_s),
             now_s + delay_s + ahead[1].arrive_s, now_s + free_in_s,
             self._after(order, end) if delay_s < _STUCK_S else None)
+
+    def _has_lift(self, robot: str) -> bool:
+        """Return whether a robot has reserved the cabin of a lift."""
+        report, guards = self._view.report(robot), self._view.site.guards
+        return report is not None and any(
+            node in guards and guards[node].is_lift for node in report.held)
 
     def _after(self, order: OrderRecord, end: Visit) -> Optional[Candidate]:
         """Return a robot after its last visit; None if it goes on, waits or charges then."""
