@@ -60,6 +60,12 @@ def why_keeps_failing(order: OrderRecord) -> Optional[str]:
     return code(robot=order.robot, misses=MISSES, why=cause, place=place)
 
 
+def has_time_limit(order: OrderRecord, reason: str) -> bool:
+    """Return whether an order that is held for a reason is given up after `drop_wait_s`."""
+    passing = WILL_PASS if order.robot else (*WILL_PASS, OrderReason.PLACE_KEPT)
+    return order.leg_kind != OrderKind.CHARGE and not as_reason(reason).part(*passing)
+
+
 class OrderPlaces:
     """Answers by the view as it is now, and keeps nothing."""
 
@@ -163,9 +169,8 @@ class OrderPlaces:
             return [events.OrderGivenUp(order.order_id, OrderReason.CHARGERS_REMOVED())]
         if not order.held_ms:
             return [held]
-        passing = WILL_PASS if order.robot else (*WILL_PASS, OrderReason.PLACE_KEPT)
-        if not reason.part(*passing) and order.leg_kind != OrderKind.CHARGE:
-            if as_reason(order.reason).part(*passing):  # the time-out begins now
+        if has_time_limit(order, reason):
+            if not has_time_limit(order, order.reason):  # the time-out begins now
                 return [events.OrderHeld(order.order_id, ''), held]
             if view.now_ms - order.held_ms >= int(1000.0 * view.config.drop_wait_s):
                 return [events.OrderGivenUp(order.order_id, why_not)]

@@ -14,8 +14,9 @@ from itertools import pairwise
 from random import Random
 from typing import List, Optional
 
+from robot_swarm_orch.coordinator.assignment.order_places import has_time_limit
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.domain.order_reasons import OrderReason, WILL_PASS
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.evaluation.benchmarks.harness import require_no_violation, tell
 from robot_swarm_orch.evaluation.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.sim.scenarios import load_scenario
@@ -81,7 +82,7 @@ def _refusal(state: FleetState) -> Optional[str]:
         if order.held_ms and order.drop == 'block':
             reason, held_s = OrderReason.read(order.reason), (state.time_ms - order.held_ms) / 1000
             is_leaving = reason.part(OrderReason.PLACE_KEPT) and held_s < _LEAVING_S
-            if not (is_leaving or reason.part(*WILL_PASS)):
+            if has_time_limit(order, reason) and not is_leaving:
                 return order.reason
     return None
 
