@@ -71,10 +71,19 @@ class Advisor:
             self._admit([one.goal for one in (*stuck, *standers.values()) if one.goal >= 0])
         pusher = Pusher(standers, self._steps, self._site.lock_through, holder,
                         cache(self._cost_s))
+        in_the_way = {other for others in waits_for.values() for other in others}
         for stander in stuck:
-            pusher.push(stander.number)
+            pusher.push(stander.number, useless=(
+                () if stander.number in in_the_way else self._retreats(stander)))
         for robot, node in pusher.advice.items():
             self.to[robot], self._until_s[robot] = node, now_s + ADVICE_S
+
+    def _retreats(self, stander: Stander) -> List[int]:
+        """Return the next nodes from which a robot's only route to its goal leads back here."""
+        here, goal, bridges = stander.node, stander.goal, self._site.bridges
+        return [node for node in self._site.successors[here]
+                if goal >= 0 and ((here, node) in bridges or (node, here) in bridges)
+                and self._cost_s(goal, node) > self._cost_s(goal, here)]
 
     def wait(self, now_s: float, robot: int) -> None:
         """Restart the time limit of a robot's advice."""

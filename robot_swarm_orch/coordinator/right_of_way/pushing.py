@@ -52,8 +52,13 @@ class Pusher:
         self._tried: Set[int] = set()
         self._taken: Set[int] = set()
 
-    def push(self, number: int, ahead: FrozenSet[int] = frozenset()) -> bool:
-        """Find a next node for a robot, if possible off the nodes `ahead` of those who push it."""
+    def push(self, number: int, ahead: FrozenSet[int] = frozenset(),
+             useless: Collection[int] = ()) -> bool:
+        """
+        Find a next node for a robot, if possible off the nodes `ahead` of those who push it.
+
+        It stays rather than go to one of the `useless` nodes.
+        """
         if number in self._tried:
             return False
         self._tried.add(number)
@@ -63,7 +68,7 @@ class Pusher:
         def rank(node: int) -> Tuple[float, bool, int]:
             cost_s = self._cost_s(stander.goal, node) if stander.goal >= 0 else 0.0
             return cost_s + _AHEAD_S * (node in ahead), self._holder(node) is not None, node
-        for node in sorted(self._steps(number, stander.node), key=rank):
+        for node in sorted(set(self._steps(number, stander.node)).difference(useless), key=rank):
             locked = set(self._lock_set(stander.node, node)) - {stander.node}
             holders = [one for one in set(map(self._holder, locked))
                        if one is not None and one != number]

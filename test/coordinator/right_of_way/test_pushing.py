@@ -120,6 +120,29 @@ def test_an_idle_robot_does_not_make_way_into_the_way_of_who_pushes_it():
     assert pusher.push(1) and floor.names(pusher.advice) == {1: '2,0', 2: '2,1'}
 
 
+@pytest.mark.parametrize('is_in_the_way', [False, True])
+def test_a_robot_backs_into_a_dead_end_only_if_another_waits_for_it(is_in_the_way):
+    floor = Floor('...')
+    floor.put(1, '1,0', '2,0', ['2,0'])
+    if is_in_the_way:
+        floor.put(2, '2,0', '1,0', ['1,0'], since_s=1.0)
+    else:
+        floor.put(2, '2,0')
+    advisor = Advisor(floor.site, floor.steps, floor.hops)
+    advisor.advise(0.0, floor.standers, floor.waits(), floor.at.get)
+    assert floor.names(advisor.to) == ({1: '0,0'} if is_in_the_way else {})
+
+
+def test_a_robot_that_nobody_waits_for_steps_back_onto_a_detour():
+    floor = Floor('....', '..##')
+    floor.put(1, '1,0', '3,0', ['2,0'])
+    floor.put(2, '2,0')
+    floor.put(3, '3,0')
+    advisor = Advisor(floor.site, floor.steps, floor.hops)
+    advisor.advise(0.0, floor.standers, floor.waits(), floor.at.get)
+    assert floor.names(advisor.to) == {1: '0,0'}
+
+
 def test_advice_that_nobody_follows_is_forgotten():
     floor = Floor('.....', '##.##')
     floor.put(1, '1,0', '4,0', ['2,0'])
