@@ -105,6 +105,25 @@ def test_during_a_long_queue_orders_begin_by_age_and_skip_one_that_nobody_can_do
     assert min(run.fleet.world.battery[1:5]) < 0.2, 'the queue is still there'
 
 
+@pytest.mark.parametrize('has_queue', [False, True])
+def test_a_robot_on_its_way_to_park_ends_no_turn_in_a_limited_area_while_others_queue(has_queue):
+    nodes = {'start': [-9, 0], 'near': [-6, 0], 'west': [-3, 0], 'middle': [0, 0], 'plug': [0, 3],
+             'east': [3, 0], 'far': [6, 0], 'bay': [3, 3], 'siding': [-3, 3]}
+    lanes = ['start near', 'near west', 'west middle', 'middle plug', 'middle east', 'east far',
+             'east bay', 'west siding']
+    site = {'nodes': nodes, 'edges': [lane.split() for lane in lanes],
+            'places': {'plug': ['charger', 'plug'], 'far': ['parking', 'far'],
+                       'bay': ['parking', 'bay']},
+            'areas': {'charging': {'nodes': ['middle', 'plug'], 'robots_max': 1}}}
+    run = Run(load_scenario({
+        'site': site, 'step_s': 0.1, 'coordinators': 1, 'coordinator': {'park_after_s': 1},
+        'robots': {'idle': {'at': 'start'}, 'charging': {'at': 'plug', 'battery': 0.35},
+                   'waiting': {'at': 'bay', 'battery': 0.28 if has_queue else 1.0}}}))
+    run.advance(45)
+    assert (run.fleet.nearest_place('idle') == 'far') != has_queue
+    assert not has_queue or run.fleet.world.battery[run.fleet.world.index_of['charging']] > 0.36
+
+
 def test_on_a_crowded_site_a_very_low_robot_sets_out_while_its_charger_is_in_use():
     run = Run(load_scenario(with_energy_conflicts(generate(17408168)).scenario))
     fleet = run.fleet

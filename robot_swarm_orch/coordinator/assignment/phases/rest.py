@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Sends the robots that do not work to charge, park or wait, and lets loaded ones continue."""
 
-from typing import Collection, Dict, List, Set, Tuple
+from typing import Collection, Dict, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment import diversions, parking
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
@@ -79,8 +79,27 @@ class Rest(Phase):
         must_leave = must_leave or site.is_in_area(here) or here in site.escape
         if plan.first and not (is_low or must_leave):  # the trip would do what an order does
             return True
+        if self._delays_queue(name, node):
+            return True
         may_matter = bool(forecast.chargers) and not (must_leave or forecast.is_carefree(name))
         return (is_low or may_matter) and not forecast.affords_detour(name, node)
+
+    def _delays_queue(self, name: str, goal: Optional[int]) -> bool:
+        """
+        Return whether a trip to rest enters the limited area of a charger that has a queue.
+
+        It would end another robot's turn there, and then still wait for the next in the queue.
+        """
+        forecast = self.fleet.forecast
+        if not self.fleet.charging.plan.waiting or goal is None or goal in forecast.charger_at:
+            return False
+        return (self.view.node(name) not in self.view.site.escape
+                and forecast.enters_charger_area(name, goal))
+
+    def _must_stop_short(self, name: str) -> bool:
+        """Return whether a robot has to give up the place to which it was sent to rest."""
+        place = self.state.robots[name].parking
+        return bool(place) and self._delays_queue(name, self.view.site.node_named(place))
 
     def _spare(self, round_: Round) -> Set[str]:
         """Return the idle robots that have no order, appointment or need to charge."""
@@ -92,6 +111,8 @@ class Rest(Phase):
     def _aside(self, name: str, taken: Collection[str]) -> str:
         """Return where a robot stands that has no place; a low one stops rather than drive far."""
         view, plan = self.view, self.fleet.charging.plan
+        if name not in plan.leaving and self._must_stop_short(name):
+            return parking.own_node(view, name, taken)
         place: str = parking.aside(view, name, taken, plan.leaving.get(name, ''))
         node = view.site.node_named(place) if name in plan.cut_off else None
         if node is not None and not self.fleet.forecast.affords_detour(name, node):
@@ -120,7 +141,8 @@ class Rest(Phase):
             name, record = robot.name, state.robots[robot.name]
             if name in places:
                 continue
-            if name in must_leave or diversions.has_lost_its_place(view, name) or (
+            has_lost_place = diversions.has_lost_its_place(view, name)
+            if name in must_leave or has_lost_place or self._must_stop_short(name) or (
                     name in loaded and name not in early and not record.parking) or (
                     record.open is None and view.site.deep_lane_at(robot.node)):
                 leaving.append(name)
