@@ -334,10 +334,14 @@ class Injector:
 
     @property
     def is_repairing(self) -> bool:
-        """Return whether an operator's command runs, or a restarted coordinator catches up."""
-        return any(not (operator.is_done or operator.failure) for _, operator in self._operators
-                   ) or any(record.fault.kind in _CAREFUL and record.ended_s is not None
-                            and record.caught_up_s is None for record in self._evidence.faults)
+        """Return whether a command runs, a coordinator catches up, or late messages are open."""
+        records = self._evidence.faults
+        has_command = any(not (one.is_done or one.failure) for _, one in self._operators)
+        is_behind = any(record.fault.kind in _CAREFUL and record.ended_s is not None
+                        and record.caught_up_s is None for record in records)
+        awaits_answers = any(record.said is not None and record.refused is None
+                             for record in records)
+        return has_command or is_behind or awaits_answers
 
     def not_begun(self) -> List[str]:
         """Return the faults that there was no time for, unless somebody took it."""

@@ -50,7 +50,7 @@ CALM_POLL_S = 0.2  # while no fault is near, nothing needs finer times
 FAULT_NEAR_S = 10.0
 SETTLE_S = 2.5  # for statuses under way, before the leader's counts are compared with ours
 AUDIT_S = 10.0  # for the leader to vouch for each open order
-REPAIR_S = 60.0  # real time that a run waits at its end for coordinators to rejoin
+REPAIR_S = 60.0  # real time that a run waits at its end for the outcome of its faults
 CORES_MIN = 0.1  # a busy machine stretches the timeout of the start tenfold at most
 
 

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import demo_evidence as made
 import pytest
-from robot_swarm_orch.evaluation.demo.evidence import FaultRecord
-from robot_swarm_orch.evaluation.demo.faults import Injector
+from robot_swarm_orch.evaluation.demo.evidence import FaultRecord, SaidAgain
+from robot_swarm_orch.evaluation.demo.faults import Injector, SETTLE_S
 from robot_swarm_orch.evaluation.demo.timeline import parse_fault
 
 
@@ -56,6 +56,15 @@ def test_robots_are_taken_meanwhile():
     record.ended_s, record.successor = made.START_S + 105.0, 'coordinator_c4'
     subject.turn(made.START_S + 131.0)
     assert hands.taken == ['edge']
+
+
+def test_a_run_waits_at_its_end_for_the_answers_to_late_messages():
+    subject, record, _ = injector('freeze:c3@100+5', 'edge@130+5')
+    record.ended_s = made.START_S + 105.0
+    record.said = SaidAgain(done_s=record.ended_s + 1.0)
+    for after_s, is_waiting in ((SETTLE_S, True), (SETTLE_S + 1.0, False)):
+        subject.turn(record.ended_s + after_s)
+        assert subject.is_repairing == is_waiting
 
 
 class Bystander(Hands):
