@@ -196,9 +196,8 @@ class _Round:
         keeper, node = self._state.keeper, self._forecast.node_at[charger]
         if node not in keeper.owner:
             return False
-        owner, successors = keeper.names[keeper.owner[node]], self._view.site.successors
-        is_dead_end = len(successors[node]) == 1 and node in successors[successors[node][0]]
-        return is_dead_end and owner not in welcome and self._view.node(owner) == node
+        owner, view = keeper.names[keeper.owner[node]], self._view
+        return owner not in welcome and view.node(owner) == node and node in view.site.stubs
 
     def _top_up(self, robots: Sequence[str]) -> None:
         """Send the emptiest robots to spare chargers, or have one vacated for them."""
