@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Robots that charge or rest where others have to pass: they make way, return, and gain charge."""
 
-from itertools import groupby
+from itertools import groupby, pairwise
 from pathlib import Path
 
 import pytest
@@ -105,23 +105,51 @@ def test_during_a_long_queue_orders_begin_by_age_and_skip_one_that_nobody_can_do
     assert min(run.fleet.world.battery[1:5]) < 0.2, 'the queue is still there'
 
 
-@pytest.mark.parametrize('has_queue', [False, True])
-def test_a_robot_on_its_way_to_park_ends_no_turn_in_a_limited_area_while_others_queue(has_queue):
-    nodes = {'start': [-9, 0], 'near': [-6, 0], 'west': [-3, 0], 'middle': [0, 0], 'plug': [0, 3],
-             'east': [3, 0], 'far': [6, 0], 'bay': [3, 3], 'siding': [-3, 3]}
-    lanes = ['start near', 'near west', 'west middle', 'middle plug', 'middle east', 'east far',
-             'east bay', 'west siding']
-    site = {'nodes': nodes, 'edges': [lane.split() for lane in lanes],
+def charger_on_the_way(waiting=0.28, robots_max=1, places=None, areas=None, orders=()):
+    """Return a run after 45 s, and where the robot west of the charger's area was sent."""
+    west = [f'w{i}' for i in range(8)]
+    nodes = {**{name: [-3 * i - 3, 0] for i, name in enumerate(west)}, 'siding': [-3, 3],
+             'home': [-24, 3], 'middle': [0, 0], 'plug': [0, 3], 'east': [3, 0], 'bay': [3, 3],
+             'e2': [6, 0], 'far': [6, 3], 'dock': [9, 0]}
+    lanes = ['w0 siding', 'w7 home', 'w0 middle', 'middle plug', 'middle east', 'east bay',
+             'east e2', 'e2 far', 'e2 dock']
+    site = {'nodes': nodes, 'edges': [*map(list, pairwise(west)), *map(str.split, lanes)],
             'places': {'plug': ['charger', 'plug'], 'far': ['parking', 'far'],
-                       'bay': ['parking', 'bay']},
-            'areas': {'charging': {'nodes': ['middle', 'plug'], 'robots_max': 1}}}
+                       'bay': ['parking', 'bay'], 'dock': ['station', 'dock'], **(places or {})},
+            'areas': {'charging': {'nodes': ['middle', 'plug'], 'robots_max': robots_max},
+                      **(areas or {})}}
     run = Run(load_scenario({
         'site': site, 'step_s': 0.1, 'coordinators': 1, 'coordinator': {'park_after_s': 1},
-        'robots': {'idle': {'at': 'start'}, 'charging': {'at': 'plug', 'battery': 0.35},
-                   'waiting': {'at': 'bay', 'battery': 0.28 if has_queue else 1.0}}}))
+        'orders': list(orders), 'duration_s': 400,
+        'robots': {'idle': {'at': 'w1'}, 'charging': {'at': 'plug', 'battery': 0.35},
+                   'waiting': {'at': 'bay', 'battery': waiting}}}))
+    state, sent = run.fleet.replicas['c1'].state, []
+    run.every(0.1, lambda: sent.extend(
+        record.parking for name, record in state.robots.items() if name == 'idle'))
     run.advance(45)
-    assert (run.fleet.nearest_place('idle') == 'far') != has_queue
-    assert not has_queue or run.fleet.world.battery[run.fleet.world.index_of['charging']] > 0.36
+    return run, [place for place, _ in groupby(filter(None, sent))]
+
+
+@pytest.mark.tier('rotation', only='no_queue|area')
+@pytest.mark.parametrize('changes, ends_at', [
+    ({}, 'w1'), ({'waiting': 1.0}, 'far'), ({'robots_max': 2}, 'far'),
+    ({'places': {'home': ['parking', 'home']}}, 'home'),
+    ({'areas': {'other': {'nodes': ['w1'], 'robots_max': 1}}}, 'far')],
+    ids=['queue', 'no_queue', 'room_in_the_area', 'place_on_its_side', 'in_another_area'])
+def test_no_robot_ends_a_turn_at_a_charger_with_a_queue_merely_to_park(changes, ends_at):
+    run, sent = charger_on_the_way(**changes)
+    assert run.fleet.nearest_place('idle') == ends_at and len(sent) <= 2
+    assert ends_at == 'far' or run.fleet.nearest_place('charging') == 'plug'
+
+
+@pytest.mark.tier('rotation', only='appointment')
+@pytest.mark.parametrize('start', [{'not_before': 45}, {'appointment': 190, 'robot': 'idle'}],
+                         ids=['not_before', 'appointment'])
+def test_a_robot_that_sets_out_for_a_later_order_is_not_called_back_from_that_area(start):
+    _, sent = charger_on_the_way(
+        places={'home': ['parking', 'home'], 'shelf': ['station', 'siding']},
+        orders=[{'order_id': 'o', 'kind': 'move', 'pick': 'dock', 'drop': 'shelf', **start}])
+    assert 1 <= len(sent) <= 2
 
 
 def test_on_a_crowded_site_a_very_low_robot_sets_out_while_its_charger_is_in_use():

@@ -14,7 +14,7 @@ from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.energy import DETOUR
 from robot_swarm_orch.coordinator.assignment.demand import foreseen
 from robot_swarm_orch.coordinator.assignment.evacuation import floor_of, name_at, way_to_refuge
-from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.site import PlaceKind, Site
 
 AT_ONCE = 8
 """Robots that are sent to park in one decision; the others come next time."""
@@ -27,7 +27,7 @@ _THERE_WHEN_BUSY = 1.0
 
 
 def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load=0.0,
-                   plugins=None, taken=(), should_stay=None):
+                   plugins=None, taken=(), should_stay=None, is_barred=None):
     """
     Return (robot, name of a free parking place) of robots that have idled for a while.
 
@@ -40,7 +40,7 @@ def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load
     latest: OrderRecords that ended, the newest last, by which demand is foreseen. chargers: names
     of those at which a robot may park if there is no parking place for it. load: share of the
     fleet that works. plugins: PluginCalls. should_stay(robot, node): whether it had better not
-    drive there now.
+    drive there now. is_barred(robot, node): whether it has to choose another place.
     """
     site, records, gone = view.site, view.state.robots, view.state.versions.leaves
     due_ms = view.now_ms - int(view.config.park_after_s * 1000.0)
@@ -58,7 +58,8 @@ def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load
         if len(chosen) == AT_ONCE:
             break
         able = [place for place in _suiting(view, name, free)
-                if not (site.is_in_area(place.node) and site.is_in_area(node))]
+                if not (site.is_in_area(place.node) and site.is_in_area(node))
+                and not (is_barred and is_barred(name, place.node))]
         able = [place for place in able if place.kind == PlaceKind.PARKING] or (
             [] if name in leaving else able)
         if not able:
@@ -121,10 +122,14 @@ def own_node(view: Availability, name: str, taken: Collection[str]) -> str:
 
 def may_stand(view: Availability, node: int, taken: Collection[str]) -> bool:
     """Return whether a robot may be sent to wait at a node."""
-    site = view.site
     kept = {*taken, *(record.parking for record in view.state.robots.values())}
+    return is_fit_to_wait(view.site, node) and name_at(view.site, node) not in kept
+
+
+def is_fit_to_wait(site: Site, node: int) -> bool:
+    """Return whether a node is outside doors, lifts, escape routes and limited areas."""
     return not (node in site.guards or node in site.escape or site.is_in_area(node)
-                or site.deep_lane_at(node) or name_at(site, node) in kept)
+                or site.deep_lane_at(node))
 
 
 def _free(view, names, taken):

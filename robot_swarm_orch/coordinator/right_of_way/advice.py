@@ -51,6 +51,7 @@ class Advisor:
                  admit: Optional[Callable[[Iterable[int]], object]] = None):
         """Keep what a `Pusher` needs; `admit` gets the goals of a round before `cost_s` does."""
         self._site, self._steps, self._cost_s, self._admit = site, steps, cost_s, admit
+        self._bridges = frozenset(site.bridges)
         self._until_s: Dict[int, float] = {}
         self.to: Dict[int, int] = {}
 
@@ -80,9 +81,10 @@ class Advisor:
 
     def _retreats(self, stander: Stander) -> List[int]:
         """Return the next nodes from which a robot's only route to its goal leads back here."""
-        here, goal, bridges = stander.node, stander.goal, self._site.bridges
+        here, goal, bridges = stander.node, stander.goal, self._bridges
         return [node for node in self._site.successors[here]
-                if goal >= 0 and ((here, node) in bridges or (node, here) in bridges)
+                if goal >= 0 and node not in stander.ahead
+                and ((here, node) in bridges or (node, here) in bridges)
                 and self._cost_s(goal, node) > self._cost_s(goal, here)]
 
     def wait(self, now_s: float, robot: int) -> None:

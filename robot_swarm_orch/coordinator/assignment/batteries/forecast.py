@@ -45,9 +45,7 @@ class Forecast:
         self.charger_at = {node: name for name, node in self.node_at.items()}
         self._limited = [area for area in view.site.areas
                          if area.robots_max and area.name not in view.site.deep_lanes]
-        self._charger_areas = [area.nodes for area in self._limited
-                               if not area.nodes.isdisjoint(self.charger_at)]
-        self._routes: Dict[Tuple[str, int, int], List[int]] = {}
+        self._routes: Dict[Tuple[str, int, str], List[int]] = {}
         self._routes_due_s = -inf
         self._to_charger: Dict[str, float] = {}
         self._chargers_of: Dict[str, Sequence[str]] = {}
@@ -221,22 +219,13 @@ class Forecast:
         route = self.route_to(robot, charger)
         return {area.name for area in self._limited if not area.nodes.isdisjoint(route)}
 
-    def enters_charger_area(self, robot: str, goal: int) -> bool:
-        """Return whether a robot's route to a node enters a limited area that has a charger."""
-        start = self.view.node(robot)
-        return any(start not in area and not area.isdisjoint(self._route(robot, goal))
-                   for area in self._charger_areas)
-
     def route_to(self, robot: str, charger: str) -> List[int]:
         """Return the nodes of a robot's route to a charger, as it was a few seconds ago."""
-        return self._route(robot, self.node_at[charger])
-
-    def _route(self, robot: str, goal: int) -> List[int]:
         if self.view.now_s >= self._routes_due_s:
             self._routes, self._routes_due_s = {}, self.view.now_s + _ROUTES_FRESH_S
-        key = robot, self.view.node(robot), goal
+        key = robot, self.view.node(robot), charger
         if key not in self._routes:
-            self._routes[key] = self.view.routes(robot).route(key[1], goal)
+            self._routes[key] = self.view.routes(robot).route(key[1], self.node_at[charger])
         return self._routes[key]
 
     def _trip(self, robot: str, by_way_of: Sequence[int]) -> float:

@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Sends the robots that do not work to charge, park or wait, and lets loaded ones continue."""
 
-from typing import Collection, Dict, List, Optional, Set, Tuple
+from typing import Collection, Dict, List, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment import diversions, parking
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.approaches import Approaches
+from robot_swarm_orch.coordinator.assignment.batteries.charger_areas import ChargerAreas
 from robot_swarm_orch.coordinator.assignment.batteries.charging import AT_ONCE
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
@@ -22,7 +23,7 @@ class Rest(Phase):
     def __init__(self, fleet: Fleet):
         """Start with no robot on its way to a later order."""
         super().__init__(fleet)
-        self._approaches = Approaches(fleet)
+        self._approaches, self._charger_areas = Approaches(fleet), ChargerAreas(fleet.view.site)
 
     def propose(self, round_: Round) -> Proposals:
         """Return the commands to chargers and parking places."""
@@ -64,7 +65,8 @@ class Rest(Phase):
             view, robots, leaving, latest, plan.spare, round_.load, self.fleet.plugins,
             places.values(), lambda name, node: (
                 self._costs_too_much(name, node, name in leaving)
-                or name not in leaving and round_.trips.should_stay(name, node))))
+                or name not in leaving and round_.trips.should_stay(name, node)),
+            self._would_end_turn if self._has_queue_in_area else None))
         for name in [name for name in leaving if name not in places][:AT_ONCE]:
             with WorkingOn(name):
                 if place := self._aside(name, places.values()):
@@ -79,27 +81,29 @@ class Rest(Phase):
         must_leave = must_leave or site.is_in_area(here) or here in site.escape
         if plan.first and not (is_low or must_leave):  # the trip would do what an order does
             return True
-        if self._delays_queue(name, node):
-            return True
         may_matter = bool(forecast.chargers) and not (must_leave or forecast.is_carefree(name))
         return (is_low or may_matter) and not forecast.affords_detour(name, node)
 
-    def _delays_queue(self, name: str, goal: Optional[int]) -> bool:
-        """
-        Return whether a trip to rest enters the limited area of a charger that has a queue.
+    @property
+    def _has_queue_in_area(self) -> bool:
+        return bool(self._charger_areas.nodes and self.fleet.charging.plan.waiting)
 
-        It would end another robot's turn there, and then still wait for the next in the queue.
+    def _would_end_turn(self, name: str, goal: int) -> bool:
         """
-        forecast = self.fleet.forecast
-        if not self.fleet.charging.plan.waiting or goal is None or goal in forecast.charger_at:
-            return False
-        return (self.view.node(name) not in self.view.site.escape
-                and forecast.enters_charger_area(name, goal))
+        Return whether a robot that could stay would move another off its charger to get to a node.
+
+        While robots queue there, it would then still lose the area to the next of them.
+        """
+        here, chargers = self.view.node(name), self.fleet.forecast.charger_at
+        return (self._charger_areas.separate(here, goal) and here not in chargers
+                and goal not in chargers and here not in self.state.versions.leaves
+                and parking.is_fit_to_wait(self.view.site, here))
 
     def _must_stop_short(self, name: str) -> bool:
         """Return whether a robot has to give up the place to which it was sent to rest."""
         place = self.state.robots[name].parking
-        return bool(place) and self._delays_queue(name, self.view.site.node_named(place))
+        goal = self.view.site.node_named(place) if place and self._has_queue_in_area else None
+        return goal is not None and self._would_end_turn(name, goal)
 
     def _spare(self, round_: Round) -> Set[str]:
         """Return the idle robots that have no order, appointment or need to charge."""
@@ -111,7 +115,7 @@ class Rest(Phase):
     def _aside(self, name: str, taken: Collection[str]) -> str:
         """Return where a robot stands that has no place; a low one stops rather than drive far."""
         view, plan = self.view, self.fleet.charging.plan
-        if name not in plan.leaving and self._must_stop_short(name):
+        if self._must_stop_short(name):
             return parking.own_node(view, name, taken)
         place: str = parking.aside(view, name, taken, plan.leaving.get(name, ''))
         node = view.site.node_named(place) if name in plan.cut_off else None
@@ -141,10 +145,10 @@ class Rest(Phase):
             name, record = robot.name, state.robots[robot.name]
             if name in places:
                 continue
-            has_lost_place = diversions.has_lost_its_place(view, name)
-            if name in must_leave or has_lost_place or self._must_stop_short(name) or (
-                    name in loaded and name not in early and not record.parking) or (
-                    record.open is None and view.site.deep_lane_at(robot.node)):
+            needs_place = name in loaded and not record.parking or self._must_stop_short(name)
+            if (name in must_leave or diversions.has_lost_its_place(view, name)
+                    or needs_place and name not in early
+                    or record.open is None and view.site.deep_lane_at(robot.node)):
                 leaving.append(name)
             elif (name in early or record.open is not None or self.fleet.appointments.stays(name)
                   or name in plan.busy and name not in plan.waiting):
