@@ -72,7 +72,8 @@ def test_no_ways_are_told_where_streets_have_no_derived_directions():
 def pushes(monkeypatch):
     """Return how often one of two robots that set out towards each other is told to make way."""
     told, push = [], Pusher.push
-    monkeypatch.setattr(Pusher, 'push', lambda *words: push(*words) and not told.append(words))
+    monkeypatch.setattr(Pusher, 'push', lambda *words, **more: (
+        push(*words, **more) and not told.append(words)))
     Fleet(HALL, [((0, 1), (LONG - 1, 1)), ((LONG - 1, 1), (0, 1))], against_cost_s=0.01).arrive()
     return len(told)
 
