@@ -73,6 +73,24 @@ def test_a_robot_turns_back_before_a_box_and_goes_round_it():
     assert hall.nearest_m > CONFIG.footprint_radius_m
 
 
+def test_a_robot_whose_obstacle_has_just_gone_does_not_turn_back_while_it_drives_on():
+    def sent():
+        hall = Hall(grid_site(4, 2), (3.2, 0.0, 0.2))
+        hall.send(3)
+        return hall
+
+    def has_turned_back():
+        return hall.rig.agent.track.nodes[:2] == (2, 1) or 5 in hall.rig.agent.track.nodes
+
+    hall = sent()
+    turns_s = hall.run(40.0, has_turned_back)
+    hall = sent()
+    hall.run(turns_s - 0.7)
+    hall.things.clear()
+    assert hall.run(20.0, lambda: has_turned_back() or hall.is_there()) < inf
+    assert not has_turned_back()
+
+
 def deep_lane_site():
     """Return a street n0, n1, n2 that ends in a deep lane of n3 and n4."""
     return load_site({

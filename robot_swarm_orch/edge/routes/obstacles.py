@@ -247,6 +247,8 @@ class Obstacles:
         stop = self._stop
         if stop is None or stop.lane not in self.edges or not self.may_turn_back:
             return False
+        if abs(body.motion.speed_mps) >= STILL_MPS:  # it still needs the nodes ahead to stop
+            return False
         if committed != 1 and not self.is_bound:
             if stop.turns_back:  # it is on a node, where a new route decides
                 stop.turns_back, self._decision_due_s = False, now_s + self._config.replan_after_s
