@@ -258,3 +258,13 @@ def test_a_person_restarts_a_robot_only_for_a_row_that_asks_for_it(codes, restar
         **BURIED, 'site': {**BURIED['site'], 'deep_lanes': {}}, 'lidars': 'rplidar_a1',
         'duration_s': 21, 'expect': [], 'actors': {'restarts_on_request': True}}))
     assert [event.text for event in result.events] == ['kill r1'] * restarts
+
+
+@pytest.mark.tier('commit')
+def test_a_person_restarts_no_robot_while_an_obstacle_lies_beside_it(monkeypatch):
+    monkeypatch.setattr(clean_up, '_ASK_FOR_RESTART', ('scan_blind',))
+    result = run_scenario(load_scenario({
+        **BURIED, 'site': {**BURIED['site'], 'deep_lanes': {}}, 'lidars': 'rplidar_a1',
+        'obstacles': [{'at': [1.2, 3], 'radius_m': 0.2, 'kind': 'pallet', 'until_s': 15}],
+        'duration_s': 31, 'expect': [], 'actors': {'restarts_on_request': True}}))
+    assert [(event.text, round(event.time_s)) for event in result.events] == [('kill r1', 30)]

@@ -18,6 +18,7 @@ from robot_swarm_orch.domain.recovery import Incident, PlanRecovery
 from robot_swarm_orch.operations.attention.listing import rows_of
 from robot_swarm_orch.operations.attention.row import Row
 from robot_swarm_orch.operations.insight.cause_table import Why
+from robot_swarm_orch.sim.checkers.obstacle_checks import distance_to_body_m
 from robot_swarm_orch.sim.engine.participants import Observer
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
@@ -25,6 +26,7 @@ from robot_swarm_orch.util.documents import Document
 
 _ROUNDS_TO_RETURN = 4  # a robot that still needs recovery after so many rounds is taken away
 _RESTART_S = 1.0
+_BESIDE_M = 1.0  # a restarted robot may meet what is this near before it can see that
 _LOOK_S = 10.0  # as long as such a row lasts before it is shown
 _ASK_FOR_RESTART = (Why.SCAN_REMEMBERED.name, Why.WAY_REMEMBERED.name)
 _ASK_FOR_CHARGE = ('battery', Why.BATTERY.name, Why.NEARLY_EMPTY.name)
@@ -69,7 +71,8 @@ class CleanUp:
             if robot is None or robot.agent is None:
                 continue
             if row.code in _ASK_FOR_RESTART:
-                yield {'kill': name, 'for_s': _RESTART_S}
+                if _is_floor_clear(fleet, name):
+                    yield {'kill': name, 'for_s': _RESTART_S}
             elif row.code in _ASK_FOR_CHARGE and fleet.world.battery[robot.index] <= 0.0:
                 yield {'kill': name}  # it is taken away to be charged
             elif place := _load_that_walls_in(name, leader):
@@ -107,10 +110,18 @@ class RestartsOnRequest(Observer):
             return
         self._look_s = fleet.now_s + _LOOK_S
         named = {name for row in rows_of(fleet.picture()) if row.code in _ASK_FOR_RESTART
-                 for name in row.robots}
+                 for name in row.robots if _is_floor_clear(fleet, name)}
         for name in sorted(named & self._named):
             self._add({'at_s': round(fleet.now_s, 2), 'kill': name, 'for_s': _RESTART_S})
         self._named = named - self._named
+
+
+def _is_floor_clear(fleet: ScenarioFleet, robot: str) -> bool:
+    """Return whether no obstacle is left beside a robot; a row asks for that before a restart."""
+    world, index = fleet.world, fleet.world.index_of[robot]
+    return all(distance_to_body_m(world, index, complex(thing.x_m, thing.y_m))
+               > thing.radius_m + _BESIDE_M
+               for thing in world.obstacles if thing.is_there(world.time_s))
 
 
 def _reopenings(leader: Replica) -> Iterator[Document]:
