@@ -8,7 +8,7 @@ from robot_swarm_orch.coordinator.assignment import diversions, parking
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.approaches import Approaches
 from robot_swarm_orch.coordinator.assignment.batteries.charger_areas import ChargerAreas
-from robot_swarm_orch.coordinator.assignment.batteries.charging import AT_ONCE
+from robot_swarm_orch.coordinator.assignment.batteries.charging_round import AT_ONCE
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.containment import WorkingOn
