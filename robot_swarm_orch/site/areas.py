@@ -6,7 +6,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import check_known, entries, listed, rows_of
 from robot_swarm_orch.site.model import Area, with_curves
-from robot_swarm_orch.util.spelling import name_before
+from robot_swarm_orch.util.spelling import did_you_mean, name_before
 
 _FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a, b, ...]}; omit '
          'robots_max for no limit, and add `only: [kind, ...]` to admit only some robot types')
@@ -20,8 +20,10 @@ def areas_of(areas, names, xy, curves=()):
     number = {name: index for index, name in enumerate(names)}
     result = []
     for name, told in entries('area', areas):
-        if (not isinstance(told, dict) or not set(told) <= _KEYS
-                or len({'nodes', 'polygon'} & set(told)) != 1):
+        if isinstance(told, dict) and (unknown := sorted(map(str, set(told) - _KEYS))):
+            raise SiteError(f'area {name} has the unknown key {unknown[0]!r}'
+                            + (did_you_mean(unknown[0], _KEYS) or f': it must be {_FORM}'))
+        if not isinstance(told, dict) or len({'nodes', 'polygon'} & set(told)) != 1:
             raise SiteError(f'area {name} is {told!r}: it must be {_FORM}')
         most = told.get('robots_max', 0)
         if isinstance(most, bool) or not isinstance(most, int) or most < ('robots_max' in told):
@@ -38,7 +40,8 @@ def areas_of(areas, names, xy, curves=()):
 
 def _named(name, nodes, number):
     nodes = listed(nodes)
-    check_known(nodes, number, f'area {name} names unknown nodes:')
+    check_known(nodes, number, f'area {name} names unknown nodes:',
+                ' (for a place, give the name of its node)')
     return [number[node] for node in nodes]
 
 

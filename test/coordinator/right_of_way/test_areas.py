@@ -46,7 +46,9 @@ def test_an_area_is_drawn_by_its_nodes_or_by_a_polygon():
     ({'robots_max': 2}, 'it must be {robots_max'),
     ({'robots_max': 0, 'nodes': ['0,0']}, 'robots_max is 0'),
     ({'robots_max': True, 'nodes': ['0,0']}, 'robots_max is True'),
-    ({'robots_max': 2, 'nodes': ['0,9']}, 'unknown nodes: 0,9'),
+    ({'robots_max': 2, 'nodes': ['0,9']}, 'unknown nodes: 0,9.*name of its node'),
+    ({'max_robots': 2, 'nodes': ['0,0']}, "unknown key 'max_robots'.*robots_max"),
+    ({7: 2, 'nodes': ['0,0']}, "unknown key '7': it must be {robots_max"),
     ({'robots_max': 2, 'polygon': [[0, 0], [1, 1]]}, 'three corners'),
     ({'robots_max': 2, 'polygon': 'all'}, r'list of \[x, y\]'),
     ({'robots_max': 2, 'polygon': [[50, 50], [51, 50], [51, 51]]}, 'contains no nodes')])
