@@ -16,12 +16,13 @@ PERIOD_S = 10.0
 
 
 class Progress:
-    """Counts finished tests, and names a failed one at once."""
+    """Counts finished tests, and names a failed one at once and in every later line."""
 
     def __init__(self, config: pytest.Config) -> None:
         """Start the clock."""
         self._config = config
         self._total = self._done = self._failed = 0
+        self._last_failure = ''  # repeated, since a run that is cut off may keep only its end
         self._loaded = Event()
         self._start_s = self._due_s = monotonic()
 
@@ -53,12 +54,13 @@ class Progress:
         """Print a line if one is due."""
         if report.failed:
             self._failed += 1
+            self._last_failure = f' (last: {report.nodeid})'
             self._print(f'failed: {report.nodeid}')
         self._done += report.when == 'teardown'
         if monotonic() >= self._due_s or self._done == self._total:
             self._due_s = monotonic() + PERIOD_S
-            self._print(f'{self._done:,} of {self._total:,} tests, failures: {self._failed}  '
-                        f'{report.nodeid.partition("::")[0]}')
+            self._print(f'{self._done:,} of {self._total:,} tests, failures: {self._failed}'
+                        f'{self._last_failure}  {report.nodeid.partition("::")[0]}')
 
     def _wait_for_workers(self) -> None:
         while not self._loaded.wait(PERIOD_S):

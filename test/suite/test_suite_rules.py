@@ -260,7 +260,8 @@ def test_progress_comes_in_whole_lines_and_names_a_failure_before_the_end(run):
     _, output = run(*XDIST, '--progress', test_a='def test_a(): assert 0\ndef test_b(): pass')
     assert (output.index('0 of 2 tests, failures: 0  test/test_a.py\n')
             < output.index('failed: test/test_a.py::test_a\n')
-            < output.index('2 of 2 tests, failures: 1') < output.index('1 failed, 1 passed'))
+            < output.index('2 of 2 tests, failures: 1 (last: test/test_a.py::test_a)')
+            < output.index('1 failed, 1 passed'))
 
 
 def test_the_names_of_test_modules_are_unique():
