@@ -20,5 +20,5 @@ class ChargerAreas:
         self._part = components(site.node_count, lanes)
 
     def separate(self, start: int, goal: int) -> bool:
-        """Return whether every route between two nodes leads through these areas."""
+        """Return whether only these areas join two nodes, whatever the direction of lanes."""
         return bool(self._part[start] != self._part[goal])
