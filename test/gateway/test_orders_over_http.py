@@ -41,6 +41,14 @@ def test_an_order_is_created_only_once_a_majority_has_it(rig):
     assert len(having) >= 2
 
 
+def test_a_sequence_is_read_back_with_its_legs(rig):
+    legs = [{'kind': 'go', 'drop': PLACE}, {'kind': 'park', 'drop': SITE.parking[0]}]
+    order = {'order_id': 'wms-1', 'kind': 'sequence', 'legs': legs}
+    assert rig.call('POST', '/orders', json=order).status_code == 201
+    read = rig.call('GET', '/orders/wms-1').json()['order']['legs']
+    assert [{'kind': leg['kind'], 'drop': leg['drop']} for leg in read] == legs
+
+
 def test_the_same_order_again_is_no_new_one(rig):
     assert rig.order('wms-1').status_code == 201
     for _ in range(3):

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts between a submitted order, its log event and its record; all hold one `OrderSpec`."""
 
-from dataclasses import fields
+from dataclasses import fields, replace
 from operator import attrgetter
 
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
@@ -31,4 +31,6 @@ def record_of(event: OrderPlaced, time_ms: int) -> OrderRecord:
 def order_asked(record: OrderRecord) -> Order:
     """Return the order as it was submitted, with what was amended since."""
     order_id, trace_id, kind, *rest = _values(record.spec)
-    return Order(order_id, trace_id, OrderKind(kind), *rest)
+    order = Order(order_id, trace_id, OrderKind(kind), *rest)  # the log holds kinds as numbers
+    legs = tuple(replace(leg, kind=OrderKind(leg.kind)) for leg in order.legs)
+    return replace(order, legs=legs) if legs else order
