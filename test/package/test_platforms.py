@@ -79,17 +79,31 @@ def test_ci_installs_on_ubuntu_in_every_turn_and_tests_each_platform_in_its_own(
         assert [(one.name, one.colcon_tests) for one in chosen] == expected
 
 
+def run_ci(folder, scripts):
+    """Run a copy of `.ci/run`, with shell scripts in place of the programs that it starts."""
+    (folder / '.ci').mkdir()
+    shutil.copy(ROOT / '.ci' / 'run', folder / '.ci')
+    for name, script in {'.ci/platforms': '', 'swarm': 'echo suite', 'python3': '', 'c++': '',
+                         'id': 'echo 0', 'apt-get': 'exit 1', **scripts}.items():
+        (folder / name).write_text(f'#!/bin/sh\n{script}\n')
+        (folder / name).chmod(0o755)
+    return subprocess.run([folder / '.ci' / 'run'], env={'PATH': f'{folder}:/usr/bin:/bin'},
+                          capture_output=True, text=True)
+
+
 @pytest.mark.parametrize('status, last_line', [(0, 'suite'), (1, 'platforms')])
 def test_ci_fails_with_a_platform(tmp_path, status, last_line):
-    (tmp_path / '.ci').mkdir()
-    shutil.copy(ROOT / '.ci' / 'run', tmp_path / '.ci')
-    for name, script in {'.ci/platforms': f'echo platforms; exit {status}', 'swarm': 'echo suite',
-                         'python3': '', 'c++': ''}.items():
-        (tmp_path / name).write_text(f'#!/bin/sh\n{script}\n')
-        (tmp_path / name).chmod(0o755)
-    done = subprocess.run([tmp_path / '.ci' / 'run'], env={'PATH': f'{tmp_path}:/usr/bin:/bin'},
-                          capture_output=True, text=True)
+    done = run_ci(tmp_path, {'.ci/platforms': f'echo platforms; exit {status}'})
     assert (done.returncode, done.stdout.split()[-1]) == (status, last_line)
+
+
+@pytest.mark.parametrize('wanted, installed', [('a b', ['a b']), ('a lost b', ['a', 'b'])])
+def test_ci_installs_packages_together_unless_one_is_not_available(tmp_path, wanted, installed):
+    done = run_ci(tmp_path, {
+        'python3': f'echo {wanted}',
+        'apt-get': 'case "$*" in *lost*) exit 1;; install*) shift 5; echo "$@";; esac'})
+    assert (done.returncode, done.stdout.splitlines()) == (0, [*installed, 'suite'])
+    assert ('lost could not be installed' in done.stderr) == ('lost' in wanted)
 
 
 def test_a_python_is_found_in_pyenv_or_its_absence_is_explained(platforms, tmp_path, monkeypatch):
