@@ -172,6 +172,7 @@ def test_a_stream_of_high_priorities_starves_no_order():
         expect=[{'order': order['order_id'], 'state': 'any'} for order in high])
 
 
+@pytest.mark.tier('rotation', but='from_afar')
 @pytest.mark.parametrize('places, order, early_s', [
     ('S@t1 P1@b0', {'kind': 'go'}, 30), ('S@t1 P1@b0 P2@t2', {'kind': 'go'}, 18),
     ('S@t1 R@b1 P1@b0 P2@t2', {'kind': 'move', 'pick': 'R'}, 18)],

@@ -31,6 +31,7 @@ def robots_of(paused_until_s, order=MOVE, robot=(), **more):
     return list(dict.fromkeys(name for _, _, name in result.orders[0].history if name))
 
 
+@pytest.mark.tier('rotation', but='^scheduled')
 @pytest.mark.parametrize('more', [
     {}, {'coordinator': {'schedule_robots_max': 0}}, {'robot': {'vda5050': True}},
     {'order': {'order_id': 'o', 'kind': 'go', 'drop': 'pick', 'at_s': 2}},

@@ -56,6 +56,7 @@ def test_a_python_client_hands_in_changes_and_reads_an_order(served, tmp_path):
     assert json.loads(said) == ORDERED
 
 
+@pytest.mark.tier('rotation')
 def test_a_typescript_client_hands_in_changes_and_reads_an_order(served, tmp_path):
     (tmp_path / 'node_modules').symlink_to(MODULES)
     (tmp_path / 'package.json').write_text('{"type": "module"}')

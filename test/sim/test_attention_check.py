@@ -213,7 +213,7 @@ def test_an_order_is_listed_whose_load_an_ended_order_has_taken():
     assert 'already taken' in row.text
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_orders_are_listed_whose_last_robot_waits_for_an_order_that_no_robot_can_take():
     assert record(31443, storage=True, checks_stalls=True).result.violations == ()
 

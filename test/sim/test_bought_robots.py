@@ -91,9 +91,8 @@ def test_a_disabled_vehicle_is_assigned_no_order():
     assert fleet.robots['r001'].report.order_id
 
 
-@pytest.mark.tier('commit')
-@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
-                                       for seed in range(2, 8))])
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('seed', range(1, 8))
 def test_verify_draws_quirks_and_faults_of_vehicles(seed):
     outcome = run_trial(Trial(seed, 5, FaultOptions(profile='vehicles')))
     assert outcome.violations == [] and outcome.orders_done

@@ -41,7 +41,7 @@ def stays(track, place='charger'):
     return [list(samples) for at, samples in groupby(track, lambda one: one[1]) if at == place]
 
 
-@pytest.mark.tier('rotation', only='orders_cut_turns_short|robot_trapped_on_a_charger')
+@pytest.mark.tier('rotation', but='head_on|one_robot_area|the_queue|two_low|to_pass|full_robot')
 @pytest.mark.parametrize('name', sorted(path.stem for path in FOLDER.glob('*.yaml')))
 def test_orders_are_done_and_batteries_last(name):
     passed(scenario(name))
@@ -204,6 +204,7 @@ def test_a_low_robot_has_more_each_time_that_it_makes_way():
     assert len(left_with) > 2 and left_with == sorted(left_with)
 
 
+@pytest.mark.tier('rotation')
 def test_a_loaded_robot_does_not_set_out_for_its_drop_before_it_has_enough():
     """The pause drains r1, so that it reaches the charger too low to make way."""
     document = scenario('charger_in_one_robot_area', duration_s=750)

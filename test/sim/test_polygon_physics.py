@@ -103,6 +103,7 @@ def test_each_robot_has_its_own_limits(options):
     assert made.v == pytest.approx([0.95, 0.475], abs=0.03)
 
 
+@pytest.mark.tier('rotation', but='mujoco')
 @pytest.mark.tier('commit')
 def test_forklifts_and_small_robots_do_their_orders(options):
     result = run_scenario(with_physics(load_scenario(FORKLIFTS), **options))

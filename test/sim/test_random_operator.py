@@ -110,6 +110,7 @@ def test_a_seed_has_no_exception_and_violates_no_invariant(seed):
     assert record(seed).result.violations == ()
 
 
+@pytest.mark.tier('rotation', only='loaded_robots_wait')
 @pytest.mark.parametrize('path', FINDINGS, ids=lambda path: path.stem)
 def test_a_scenario_that_once_failed_passes(path):
     result = run_scenario(load_scenario(path), full=True)

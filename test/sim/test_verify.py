@@ -41,6 +41,7 @@ print(json.dumps([out.digest, out.log, out.violations]))
 """
 
 
+@pytest.mark.tier('rotation', but='mixed')
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize(('seed', 'profile'), [
     (3, 'mixed'), (5, 'elections'), (7, 'late_words'), (11, 'disks')])

@@ -91,8 +91,8 @@ def save_the_clicked_site(folder, page, start):
     (folder / 'workshop.yaml').write_text(site_text(roadmap.mapping, ()))
 
 
-@pytest.mark.parametrize('measures', [
-    False, pytest.param(True, marks=pytest.mark.tier('rotation'))])
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('measures', [False, True])
 def test_nav2_robot(tmp_path, measures):
     """Unless the mock measures itself, it gets the figures of a robot under the real AMCL."""
     page = read_page('nav2_robot')

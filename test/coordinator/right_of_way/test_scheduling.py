@@ -180,6 +180,7 @@ YARD = {'free_zones': {'yard': {'polygon': [[-12, -5], [-0.9, -5], [-0.9, 5], [-
                    'e': ['station', 'n6']}}
 
 
+@pytest.mark.tier('rotation', only='free_zone')
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('rule', [YARD, {'escape': {'keep_clear': ['n1', 'n2']}}],
                          ids=['free_zone', 'escape_route'])
@@ -327,8 +328,7 @@ def test_an_order_goes_to_the_nearest_robot_although_its_route_passes_a_station(
     assert result.driven_m == pytest.approx(10.0, abs=0.5)
 
 
-@pytest.mark.tier('rotation', but='169')
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('seed', [23, 65, 169])
 def test_fleets_on_the_tightest_sites_beat_one_robot(seed):
     outcome = run_seed(seed)

@@ -15,6 +15,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.tier('commit')]
 
 
+@pytest.mark.tier('rotation')
 def test_a_robot_stops_before_forks_that_only_its_depth_camera_sees(tmp_path):
     done = subprocess.run(
         [sys.executable, '-m', 'robot_swarm_orch.cli', 'bench', 'approach', '--robots', '1',

@@ -57,6 +57,7 @@ def test_three_seeds_in_four_have_harsh_bases_and_all_have_late_ticks(options):
     assert all(trial.late_ticks and not trial.violations for trial in trials)
 
 
+@pytest.mark.tier('rotation')
 def test_with_long_delays_leases_outlast_them_so_that_robots_drive_on_old_words(options):
     for seed in range(300):
         delay_s = conditions(seed).delay_s_min + conditions(seed).delay_s_mean

@@ -45,6 +45,7 @@ def scenario(path, *pairs):
     return str(path)
 
 
+@pytest.mark.tier('rotation')
 def test_a_few_robots_on_a_bad_network_keep_moving_and_never_touch(grid):
     report, tracks = measure(TrafficBenchOptions(
         str(grid), robots=6, loss=0.3, delay_s=0.1, duration_s=120.0, settle_s=20.0))

@@ -18,7 +18,7 @@ LIMITS = ('assignment.backlog._SPARE_LANES', 'assignment.batteries.energy._REMEM
           'state.ledger.DIFFERENCES_KEPT', 'state.failures.KEPT')
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_planted_leak_is_all_that_grows_in_a_leader(monkeypatch):
     submit = Leader.submit
 

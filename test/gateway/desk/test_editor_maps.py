@@ -30,6 +30,7 @@ def draft(page):
     return page.evaluate('JSON.parse(JSON.stringify(editor.drawing.site()))')
 
 
+@pytest.mark.tier('rotation')
 def test_the_tutorial_leads_from_a_map_to_driving_robots(page, tmp_path):
     with editor_on_map(page, tmp_path) as hand:
         mark_places(hand)

@@ -65,6 +65,7 @@ def fill(page, **values):
         page.locator(f'#dialog [name={name}]').fill(str(value))
 
 
+@pytest.mark.tier('rotation')
 def test_a_fleet_is_sized_for_a_file_and_the_result_is_kept(page, hand, tmp_path):
     orders = tmp_path / 'orders.csv'
     orders.write_text('From,To,Not before\nrack_1,nowhere,2026-03-02 06:00\n')

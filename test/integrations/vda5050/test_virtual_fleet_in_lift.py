@@ -20,6 +20,7 @@ pytestmark = [pytest.mark.dds, pytest.mark.tier('commit'),
               pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed')]
 
 
+@pytest.mark.tier('rotation')
 def test_a_vehicle_and_a_robot_change_floors(tmp_path):
     vehicles = tmp_path / 'vehicles.yaml'
     vehicles.write_text(yaml.safe_dump({'vehicles': [{
