@@ -8,7 +8,7 @@ from which no large component can be reached, such as a one-way aisle before a b
 """
 
 from functools import cached_property
-from typing import Dict, FrozenSet, Iterable, Iterator
+from typing import Dict, FrozenSet, Iterable, Iterator, List
 
 import numpy as np
 from robot_swarm_orch.routing.move_graph import Lane
@@ -34,6 +34,7 @@ class OpenLanes:
                                 shape=(node_count, node_count))
         self._used = len(np.unique(lanes))
         self._bits: Dict[int, bytes] = {}
+        self._corridors: Dict[int, List[int]] = {}
         self._cut_off: BoundedDict[int, FrozenSet[int]] = BoundedDict(_SETS_KEPT)
         self._following: BoundedDict[int, np.ndarray] = BoundedDict(_GOALS_KEPT)
 
@@ -60,6 +61,18 @@ class OpenLanes:
     def leads(self, start: int, goal: int) -> bool:
         """Return whether a route leads from one node to another."""
         return bool(self.targets(start)[goal])
+
+    def corridor(self, node: int) -> List[int]:
+        """Return a node's component from end to end if it has no junction or loop, else []."""
+        component = self.component(node)
+        if component not in self._corridors:
+            nodes = np.flatnonzero(self._component == component)
+            lanes = self._back[nodes][:, nodes]
+            neighbors = (lanes + lanes.T).getnnz(axis=1)
+            is_corridor = neighbors.max() <= 2 and neighbors.min() <= 1
+            order = breadth_first_order(lanes, neighbors.argmin())[0] if is_corridor else []
+            self._corridors[component] = nodes[order].tolist()
+        return self._corridors[component]
 
     def sources(self, goals: Iterable[int]) -> np.ndarray:
         """Return for each node whether a route leads from there to one of some goals."""

@@ -299,6 +299,24 @@ def test_a_low_robot_that_is_cut_off_from_its_charger_parks_only_if_it_can_affor
     assert run.fleet.nearest_place('r1') == ('park' if parks else 'n2')
 
 
+@pytest.mark.parametrize('is_shut_in', [True, False])
+def test_a_robot_leaves_its_charger_only_for_one_that_can_get_past_it(is_shut_in):
+    run = Run(load_scenario({
+        'site': {'name': 'fork', 'nodes': {'a': [0, 0], 'b': [2, 0], 'c': [4, 0], 'bay': [2, 2]},
+                 'edges': [['a', 'b'], ['b', 'c'], ['b', 'bay']],
+                 'places': {'park': ['parking', 'a'], 'charger': ['charger', 'c'],
+                            'spare': ['parking', 'bay']}},
+        'step_s': 0.1, 'coordinators': 1, 'robot': {'battery_drive_h': 0.1},
+        'world': {'charge_hours': 0.01},
+        'robots': {'r1': {'at': 'c', 'battery': 0.25}, 'r2': {'at': 'a', 'battery': 0.29}},
+        'events': [{'at_s': 0, 'block': 'b-bay'}] * is_shut_in}))
+    run.advance(120)
+    first, second = run.fleet.world.battery
+    assert first > 0.7 and (second > 0.3) != is_shut_in
+    if is_shut_in:
+        assert list(map(run.fleet.nearest_place, ('r1', 'r2'))) == ['charger', 'park']
+
+
 @ROTATION
 def test_the_first_schedule_of_a_new_leader_sends_no_nearly_empty_robot_past_its_charger():
     run = Run(load_scenario(with_energy_conflicts(generate(18900171)).scenario))

@@ -11,6 +11,7 @@ from typing import Dict, FrozenSet, List, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability, SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.energy import STOP_S
+from robot_swarm_orch.coordinator.assignment.single_file import behind_others
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 
@@ -261,7 +262,9 @@ class Forecast:
             return self.chargers
         if robot not in self._chargers_of:
             targets, rests = view.lanes(robot).reach.targets(view.node(robot)), view.rests(robot)
-            reachable = [name for name, node in self.node_at.items() if targets[node]]
+            behind = behind_others(view, robot)
+            reachable = [name for name, node in self.node_at.items()
+                         if targets[node] and node not in behind]
             safe = [name for name in reachable if self.node_at[name] in rests]
             clear = [name for name in safe if not view.is_behind_pause(robot, self.node_at[name])]
             own = [name for name in clear if self._site.may_rest_at(name, robot)]
@@ -284,6 +287,7 @@ class Forecast:
             return (self._state.robots[robot].parking == charger
                     and charger not in self.health.failed
                     and view.lanes(robot).reach.leads(view.node(robot), node)
+                    and node not in behind_others(view, robot)
                     and (node in view.rests(robot) and not view.is_behind_pause(robot, node)
                          or not self._lasts(robot, chargers)))
         return not view.finds_no_route(robot, node) and (
