@@ -120,7 +120,6 @@ def test_a_mistake_is_explained(relays, event, text):
         load_scenario({**HALL, 'relays': relays, 'events': [{'at_s': 1, **event}]})
 
 
-@pytest.mark.tier('rotation')
 def test_a_seed_of_swarm_verify_pairs_its_features_with_relays(tmp_path):
     assert main(['verify', '--relays', '--seeds', '1', '--workers', '1', '--first-seed', '5',
                  '--failures', str(tmp_path), '--results', str(tmp_path / 'r')]) == 0

@@ -148,7 +148,6 @@ def test_a_dead_edge_node_is_told_apart_and_gets_the_stop_that_it_missed(fleet):
     fleet.until_stopped()
 
 
-@pytest.mark.tier('rotation', only='open')
 def test_an_order_goes_on_when_the_relay_in_use_dies(fleet, request):
     """No lease runs out, and the robot says which relay is gone."""
     discard_after(request, 'fleet')
