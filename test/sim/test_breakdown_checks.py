@@ -89,6 +89,16 @@ def test_verdict(state, work, verdict):
     assert state.verdict(work) is verdict
 
 
+@pytest.mark.parametrize('other, verdict', [('plug', Verdict.TRAP), ('far', Verdict.POSSIBLE)])
+def test_an_order_must_not_shut_two_robots_in_a_corridor_with_one_charger(other, verdict):
+    site = load_site({**HALL, 'places': {**HALL['places'], 'far': ['charger', 'far']}, 'edges': [
+        ['plug', 'a'], ['a', 'west'], ['b', 'a', 'oneway'], ['a', 'bay', 'oneway'],
+        ['bay', 'b', 'oneway'], ['b', 'c'], ['c', 'east'], ['c', 'e'], ['e', 'far'], ['e', 'f']]})
+    state = floor(site=site, r1=robot('c', site=site), r2=robot(other, site=site),
+                  r3=dead('bay', site))
+    assert state.verdict(Job((nodes('a', site),), robot='r1')) is verdict
+
+
 def test_a_dead_robot_blocks_the_lane_beside_it():
     site = load_site({**HALL, 'nodes': {**HALL['nodes'], 'side': [6, -1.3]},
                       'edges': [*HALL['edges'], ['bay', 'side']]})

@@ -23,6 +23,7 @@ from robot_swarm_orch.coordinator.assignment.deep_lanes import DeepLanes
 from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.assignment.route_costs import Delays, Lanes, RouteCosts
+from robot_swarm_orch.coordinator.assignment.single_file import would_overfill
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.intents import Intent, Intents, Stage
@@ -269,7 +270,9 @@ class Availability(RobotFacts):
         if start < 0:  # it has not reported to this leader, or is joining
             return True
         lanes = self.lanes(robot, sightings, loaded=bool(after))
-        return bool(lanes.usable_from(start)[self.site.places[place].node])
+        goal = self.site.places[place].node
+        is_usable = bool(lanes.usable_from(start)[goal])
+        return is_usable and not would_overfill(self, robot, start, goal)
 
     def why_unreachable(self, robot: Optional[str], place: str, after: Optional[str] = None,
                         sightings: bool = True) -> str:

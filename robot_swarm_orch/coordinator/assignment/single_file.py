@@ -1,21 +1,71 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Robots that are shut in a corridor cannot change their order, so not all can get to its ends."""
+"""
+Robots that are shut in a corridor keep their order, so not each can get to each charger.
 
-from typing import Set
+Closures and failed robots can leave such a corridor of a site. It may still have one-way entries.
+"""
 
-from robot_swarm_orch.coordinator.assignment.availability import Availability
+from typing import List, Protocol, Set
+
+from robot_swarm_orch.coordinator.assignment.type_lanes import TypeLanes
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.site import PlaceKind, Site
 
 
-def behind_others(view: Availability, robot: str) -> Set[int]:
-    """Return the nodes that a robot cannot get to, since others that it cannot pass need them."""
-    reach, start = view.lanes(robot).reach, view.node(robot)
-    if start < 0 or reach.sizes[start] == 1 or not (corridor := reach.corridor(start)):
+class _View(Protocol):
+    """The part of `Availability` that is needed here."""
+
+    site: Site
+    state: FleetState
+
+    def node(self, robot: str) -> int:
+        """Return a robot's node, -1 if it is unknown."""
+
+    def lanes(self, robot: str) -> TypeLanes:
+        """Return the lanes that are open to a robot."""
+
+
+def behind_others(view: _View, robot: str) -> Set[int]:
+    """Return the nodes of its corridor that a robot cannot get to, since others need them."""
+    start = view.node(robot)
+    corridor = _corridor(view, robot, start)
+    if not corridor:
         return set()
-    index_of = {node: index for index, node in enumerate(corridor)}
-    others = [index_of[view.node(name)] for name in view.state.robots
-              if name != robot and view.node(name) in index_of
-              and view.lanes(name).usable_from(view.node(name)).sum() <= len(corridor)]
-    before = sum(index < index_of[start] for index in others)
+    others = _others_in(view, robot, corridor)
+    before = sum(index < corridor.index(start) for index in others)
     after = len(others) - before
     return {*corridor[:before], *corridor[len(corridor) - after:]}
+
+
+def would_overfill(view: _View, robot: str, start: int, goal: int) -> bool:
+    """Return whether a trip ends in a corridor whose chargers serve those in it, but no more."""
+    reach = view.lanes(robot).reach
+    if reach.component(start) == reach.component(goal):
+        return False
+    corridor = _corridor(view, robot, goal)
+    places = map(view.site.place_at, corridor)
+    has_charger = [place is not None and place.kind == PlaceKind.CHARGER for place in places]
+    if not any(has_charger):
+        return False
+    count = len(_others_in(view, robot, corridor))
+    return _all_can_charge(has_charger, count) and not _all_can_charge(has_charger, count + 1)
+
+
+def _corridor(view: _View, robot: str, node: int) -> List[int]:
+    reach = view.lanes(robot).reach
+    return reach.corridor(node) if node >= 0 and reach.sizes[node] > 1 else []
+
+
+def _others_in(view: _View, robot: str, corridor: List[int]) -> List[int]:
+    """Return where in a corridor the other robots are that cannot leave it."""
+    index_of = {node: index for index, node in enumerate(corridor)}
+    return [index_of[node] for name in view.state.robots
+            if name != robot and (node := view.node(name)) in index_of
+            and view.lanes(name).usable_from(node).sum() <= len(corridor)]
+
+
+def _all_can_charge(has_charger: List[bool], count: int) -> bool:
+    """Return whether each of some robots in a corridor has a charger within its range."""
+    spare = len(has_charger) - count
+    return spare >= 0 and all(any(has_charger[rank:rank + spare + 1]) for rank in range(count))

@@ -9,7 +9,7 @@ from itertools import combinations
 from math import inf
 from typing import Collection, FrozenSet, List, Mapping, NamedTuple, Optional, Set, Tuple
 
-from robot_swarm_orch.sim.checkers.remaining_roadmap import Nodes, RemainingRoadmap
+from robot_swarm_orch.sim.checkers.remaining_roadmap import Nodes, RemainingRoadmap, Visits
 from robot_swarm_orch.site import Site
 
 # A trip surely fits a battery if it leaves the default reserve even when it takes this much more.
@@ -106,6 +106,8 @@ class Floor:
             stops = (*stops, chargers)
             if (verdict := self._drive(name, stops)) is not Verdict.POSSIBLE:
                 return verdict if verdict is Verdict.TOO_LARGE else Verdict.TRAP
+            if self._ends_turns(name, stops):
+                return Verdict.TRAP
         if self._need(name, *stops) + _RESERVE <= robot.battery or (
                 self.charging(name) is self._drive(name, (chargers, *stops)) is Verdict.POSSIBLE
                 and self._need(name, chargers, *stops) - self._need(name, chargers)
@@ -125,8 +127,19 @@ class Floor:
 
     def can_take_turns(self, names: Collection[str]) -> bool:
         """Return whether robots can charge one after the other, and then all again."""
-        return bool(self.roadmap.has_plan(
-            self.live, 2 * tuple((name, self.roadmap.chargers) for name in names)))
+        return bool(self.roadmap.has_plan(self.live, self._turns(names)))
+
+    def _turns(self, names: Collection[str]) -> Visits:
+        return 2 * tuple((name, self.roadmap.chargers) for name in names)
+
+    def _ends_turns(self, name: str, stops: Tuple[Nodes, ...]) -> bool:
+        """Return whether some stops leave the robots unable to take turns, as they can now."""
+        here = frozenset([self.live[name]])
+        if self.roadmap.alone_s(name, self.live[name], *stops, here) < inf:
+            return False  # it can come back
+        able = [one for one in self.live if self.charging(one) is Verdict.POSSIBLE]
+        visits = (*((name, one) for one in stops), *self._turns(able))
+        return self.can_take_turns(able) and self.roadmap.has_plan(self.live, visits) is False
 
     def _need(self, name: str, *stops: Nodes) -> float:
         robot = self.robots[name]

@@ -11,7 +11,7 @@ from typing import Dict, FrozenSet, List, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability, SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.energy import STOP_S
-from robot_swarm_orch.coordinator.assignment.single_file import behind_others
+from robot_swarm_orch.coordinator.assignment.single_file import behind_others, would_overfill
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 
@@ -265,7 +265,8 @@ class Forecast:
             behind = behind_others(view, robot)
             reachable = [name for name, node in self.node_at.items()
                          if targets[node] and node not in behind]
-            safe = [name for name in reachable if self.node_at[name] in rests]
+            safe = [name for name in reachable if self.node_at[name] in rests
+                    and not would_overfill(view, robot, view.node(robot), self.node_at[name])]
             clear = [name for name in safe if not view.is_behind_pause(robot, self.node_at[name])]
             own = [name for name in clear if self._site.may_rest_at(name, robot)]
             self._chargers_of[robot] = next((
