@@ -299,8 +299,8 @@ def test_a_low_robot_that_is_cut_off_from_its_charger_parks_only_if_it_can_affor
     assert run.fleet.nearest_place('r1') == ('park' if parks else 'n2')
 
 
-@pytest.mark.parametrize('is_shut_in', [True, False])
-def test_a_robot_leaves_its_charger_only_for_one_that_can_get_past_it(is_shut_in):
+def two_low_robots_at_a_fork(*events):
+    """Return a run after 120 s; r1 begins on the charger, and r2 can pass it only by the bay."""
     run = Run(load_scenario({
         'site': {'name': 'fork', 'nodes': {'a': [0, 0], 'b': [2, 0], 'c': [4, 0], 'bay': [2, 2]},
                  'edges': [['a', 'b'], ['b', 'c'], ['b', 'bay']],
@@ -309,8 +309,21 @@ def test_a_robot_leaves_its_charger_only_for_one_that_can_get_past_it(is_shut_in
         'step_s': 0.1, 'coordinators': 1, 'robot': {'battery_drive_h': 0.1},
         'world': {'charge_hours': 0.01},
         'robots': {'r1': {'at': 'c', 'battery': 0.25}, 'r2': {'at': 'a', 'battery': 0.29}},
-        'events': [{'at_s': 0, 'block': 'b-bay'}] * is_shut_in}))
+        'events': list(events)}))
     run.advance(120)
+    return run
+
+
+def test_a_robot_that_was_taken_out_of_a_corridor_keeps_nobody_from_the_charger():
+    run = two_low_robots_at_a_fork(
+        {'at_s': 0, 'block': 'b-bay'}, {'at_s': 3, 'kill': 'r1'},
+        {'at_s': 20, 'send': {'recover': {'robot': 'r1', 'robot_is': 'removed'}}})
+    assert run.fleet.world.battery[1] > 0.7
+
+
+@pytest.mark.parametrize('is_shut_in', [True, False])
+def test_a_robot_leaves_its_charger_only_for_one_that_can_get_past_it(is_shut_in):
+    run = two_low_robots_at_a_fork(*[{'at_s': 0, 'block': 'b-bay'}] * is_shut_in)
     first, second = run.fleet.world.battery
     assert first > 0.7 and (second > 0.3) != is_shut_in
     if is_shut_in:

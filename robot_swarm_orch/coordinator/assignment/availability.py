@@ -270,9 +270,11 @@ class Availability(RobotFacts):
         if start < 0:  # it has not reported to this leader, or is joining
             return True
         lanes = self.lanes(robot, sightings, loaded=bool(after))
-        goal = self.site.places[place].node
-        is_usable = bool(lanes.usable_from(start)[goal])
-        return is_usable and not would_overfill(self, robot, start, goal)
+        return self._is_usable(lanes, robot, start, self.site.places[place].node)
+
+    def _is_usable(self, lanes: TypeLanes, robot: str, start: int, goal: int) -> bool:
+        return bool(lanes.usable_from(start)[goal]) and not would_overfill(
+            self, lanes, robot, start, goal)
 
     def why_unreachable(self, robot: Optional[str], place: str, after: Optional[str] = None,
                         sightings: bool = True) -> str:
@@ -315,8 +317,8 @@ class Availability(RobotFacts):
         """Return which closure is in the way to a place, or in the way back."""
         goal = self.site.places[place].node
         lanes = self.lanes(robot, False, False, False, loaded) if self._alarms else None
-        if lanes is None or not lanes.usable_from(start)[goal] or (
-                self.lanes(robot, False, False, True, loaded).usable_from(start)[goal]):
+        if lanes is None or not self._is_usable(lanes, robot, start, goal) or self._is_usable(
+                self.lanes(robot, False, False, True, loaded), robot, start, goal):
             return OrderReason.PLACE_CUT_OFF(place=place)
         return OrderReason.ALARM_IN_THE_WAY(place=place, area=self._alarm_at([
             end for ends in ((start, goal), (goal, start))
@@ -330,7 +332,7 @@ class Availability(RobotFacts):
     def _in_the_way(self, robot: str, start: int, goal: int) -> Iterator[str]:
         """Yield the robots out of service that block the route to a goal, or the route back."""
         lanes, cleared = self.lanes(robot), self.lanes(robot, robots=False)
-        if not cleared.usable_from(start)[goal]:
+        if not self._is_usable(cleared, robot, start, goal):
             return
         ends = (goal, start) if lanes.reach.leads(start, goal) else (start, goal)
         found = {''}

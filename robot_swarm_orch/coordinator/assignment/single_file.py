@@ -29,7 +29,7 @@ class _View(Protocol):
 def behind_others(view: _View, robot: str) -> Set[int]:
     """Return the nodes of its corridor that a robot cannot get to, since others need them."""
     start = view.node(robot)
-    corridor = _corridor(view, robot, start)
+    corridor = _corridor(view.lanes(robot), start)
     if not corridor:
         return set()
     others = _others_in(view, robot, corridor)
@@ -38,12 +38,11 @@ def behind_others(view: _View, robot: str) -> Set[int]:
     return {*corridor[:before], *corridor[len(corridor) - after:]}
 
 
-def would_overfill(view: _View, robot: str, start: int, goal: int) -> bool:
+def would_overfill(view: _View, lanes: TypeLanes, robot: str, start: int, goal: int) -> bool:
     """Return whether a trip ends in a corridor whose chargers serve those in it, but no more."""
-    reach = view.lanes(robot).reach
-    if reach.component(start) == reach.component(goal):
+    if lanes.reach.component(start) == lanes.reach.component(goal):
         return False
-    corridor = _corridor(view, robot, goal)
+    corridor = _corridor(lanes, goal)
     places = map(view.site.place_at, corridor)
     has_charger = [place is not None and place.kind == PlaceKind.CHARGER for place in places]
     if not any(has_charger):
@@ -52,16 +51,17 @@ def would_overfill(view: _View, robot: str, start: int, goal: int) -> bool:
     return _all_can_charge(has_charger, count) and not _all_can_charge(has_charger, count + 1)
 
 
-def _corridor(view: _View, robot: str, node: int) -> List[int]:
-    reach = view.lanes(robot).reach
+def _corridor(lanes: TypeLanes, node: int) -> List[int]:
+    reach = lanes.reach
     return reach.corridor(node) if node >= 0 and reach.sizes[node] > 1 else []
 
 
 def _others_in(view: _View, robot: str, corridor: List[int]) -> List[int]:
     """Return where in a corridor the other robots are that cannot leave it."""
     index_of = {node: index for index, node in enumerate(corridor)}
-    return [index_of[node] for name in view.state.robots
-            if name != robot and (node := view.node(name)) in index_of
+    keeper = view.state.keeper  # a robot that was cleared away keeps its last report, but no node
+    return [index_of[node] for name, owned in zip(keeper.names, keeper.owned)
+            if owned and name != robot and (node := view.node(name)) in index_of
             and view.lanes(name).usable_from(node).sum() <= len(corridor)]
 
 

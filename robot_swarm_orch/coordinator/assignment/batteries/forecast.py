@@ -261,18 +261,23 @@ class Forecast:
         if view.is_uniform and not (self._site.assigned or self._state.pauses.areas):
             return self.chargers
         if robot not in self._chargers_of:
-            targets, rests = view.lanes(robot).reach.targets(view.node(robot)), view.rests(robot)
+            targets = view.lanes(robot).reach.targets(view.node(robot))
             behind = behind_others(view, robot)
             reachable = [name for name, node in self.node_at.items()
                          if targets[node] and node not in behind]
-            safe = [name for name in reachable if self.node_at[name] in rests
-                    and not would_overfill(view, robot, view.node(robot), self.node_at[name])]
+            safe = [name for name in reachable if self._can_stay_at(robot, self.node_at[name])]
             clear = [name for name in safe if not view.is_behind_pause(robot, self.node_at[name])]
             own = [name for name in clear if self._site.may_rest_at(name, robot)]
             self._chargers_of[robot] = next((
                 some for some in (own, clear, safe)
                 if some == reachable or self._lasts(robot, some)), reachable)
         return self._chargers_of[robot]
+
+    def _can_stay_at(self, robot: str, node: int) -> bool:
+        """Return whether a robot at a node traps neither itself nor another."""
+        view = self.view
+        return node in view.rests(robot) and not would_overfill(
+            view, view.lanes(robot), robot, view.node(robot), node)
 
     def _lasts(self, robot: str, chargers: Sequence[str]) -> bool:
         """Return whether a robot gets to a working one of some chargers with half its reserve."""
@@ -289,7 +294,7 @@ class Forecast:
                     and charger not in self.health.failed
                     and view.lanes(robot).reach.leads(view.node(robot), node)
                     and node not in behind_others(view, robot)
-                    and (node in view.rests(robot) and not view.is_behind_pause(robot, node)
+                    and (self._can_stay_at(robot, node) and not view.is_behind_pause(robot, node)
                          or not self._lasts(robot, chargers)))
         return not view.finds_no_route(robot, node) and (
             charger in self.health.usable(chargers, robot)
