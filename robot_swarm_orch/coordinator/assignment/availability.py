@@ -404,9 +404,12 @@ class Availability(RobotFacts):
         """Return the nodes where a robot can park or charge, and go back to work from."""
         region, site = self.region(robot), self.site
         if region not in self._rests:
-            is_able = region[0].rests_from(self.node(robot))
+            lanes, start = region[0], self.node(robot)
+            is_able = lanes.rests_from(start)
             nodes = (site.places[name].node for name in (*site.parking, *site.chargers))
-            self._rests[region] = frozenset(filter(is_able.item, nodes))
+            self._rests[region] = frozenset(
+                node for node in filter(is_able.item, nodes)
+                if not would_overfill(self, lanes, robot, start, node))
         return self._rests[region]
 
     def awaits_person(self, place: str, robot: str) -> bool:

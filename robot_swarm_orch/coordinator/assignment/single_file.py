@@ -25,6 +25,9 @@ class _View(Protocol):
     def lanes(self, robot: str) -> TypeLanes:
         """Return the lanes that are open to a robot."""
 
+    def has_failed(self, robot: str) -> bool:
+        """Return whether a robot is out of service and an obstacle."""
+
 
 def behind_others(view: _View, robot: str) -> Set[int]:
     """Return the nodes of its corridor that a robot cannot get to, since others need them."""
@@ -39,7 +42,7 @@ def behind_others(view: _View, robot: str) -> Set[int]:
 
 
 def would_overfill(view: _View, lanes: TypeLanes, robot: str, start: int, goal: int) -> bool:
-    """Return whether a trip ends in a corridor whose chargers serve those in it, but no more."""
+    """Return whether a trip ends in a corridor whose chargers cannot serve one more robot."""
     if lanes.reach.component(start) == lanes.reach.component(goal):
         return False
     corridor = _corridor(lanes, goal)
@@ -47,8 +50,7 @@ def would_overfill(view: _View, lanes: TypeLanes, robot: str, start: int, goal: 
     has_charger = [place is not None and place.kind == PlaceKind.CHARGER for place in places]
     if not any(has_charger):
         return False
-    count = len(_others_in(view, robot, corridor))
-    return _all_can_charge(has_charger, count) and not _all_can_charge(has_charger, count + 1)
+    return not _all_can_charge(has_charger, len(_others_in(view, robot, corridor)) + 1)
 
 
 def _corridor(lanes: TypeLanes, node: int) -> List[int]:
@@ -57,11 +59,12 @@ def _corridor(lanes: TypeLanes, node: int) -> List[int]:
 
 
 def _others_in(view: _View, robot: str, corridor: List[int]) -> List[int]:
-    """Return where in a corridor the other robots are that cannot leave it."""
+    """Return where in a corridor the other working robots are that cannot leave it."""
     index_of = {node: index for index, node in enumerate(corridor)}
     keeper = view.state.keeper  # a robot that was cleared away keeps its last report, but no node
     return [index_of[node] for name, owned in zip(keeper.names, keeper.owned)
             if owned and name != robot and (node := view.node(name)) in index_of
+            and not view.has_failed(name)
             and view.lanes(name).usable_from(node).sum() <= len(corridor)]
 
 

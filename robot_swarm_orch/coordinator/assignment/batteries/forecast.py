@@ -11,7 +11,7 @@ from typing import Dict, FrozenSet, List, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability, SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.energy import STOP_S
-from robot_swarm_orch.coordinator.assignment.single_file import behind_others, would_overfill
+from robot_swarm_orch.coordinator.assignment.single_file import behind_others
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 
@@ -265,19 +265,13 @@ class Forecast:
             behind = behind_others(view, robot)
             reachable = [name for name, node in self.node_at.items()
                          if targets[node] and node not in behind]
-            safe = [name for name in reachable if self._can_stay_at(robot, self.node_at[name])]
+            safe = [name for name in reachable if self.node_at[name] in view.rests(robot)]
             clear = [name for name in safe if not view.is_behind_pause(robot, self.node_at[name])]
             own = [name for name in clear if self._site.may_rest_at(name, robot)]
             self._chargers_of[robot] = next((
                 some for some in (own, clear, safe)
                 if some == reachable or self._lasts(robot, some)), reachable)
         return self._chargers_of[robot]
-
-    def _can_stay_at(self, robot: str, node: int) -> bool:
-        """Return whether a robot at a node traps neither itself nor another."""
-        view = self.view
-        return node in view.rests(robot) and not would_overfill(
-            view, view.lanes(robot), robot, view.node(robot), node)
 
     def _lasts(self, robot: str, chargers: Sequence[str]) -> bool:
         """Return whether a robot gets to a working one of some chargers with half its reserve."""
@@ -294,7 +288,7 @@ class Forecast:
                     and charger not in self.health.failed
                     and view.lanes(robot).reach.leads(view.node(robot), node)
                     and node not in behind_others(view, robot)
-                    and (self._can_stay_at(robot, node) and not view.is_behind_pause(robot, node)
+                    and (node in view.rests(robot) and not view.is_behind_pause(robot, node)
                          or not self._lasts(robot, chargers)))
         return not view.finds_no_route(robot, node) and (
             charger in self.health.usable(chargers, robot)
