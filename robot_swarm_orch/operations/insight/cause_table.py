@@ -297,9 +297,7 @@ class Why(ReasonTable):
                      'is stopped: it has lost contact with fleet control', *_LINK)
     EMERGENCY = Row(PERSON, ERROR, 'is stopped: emergency stop {scope}{by}', '',
                     'when all is safe, release it with {command}', 'when all is safe, release it')
-    FLEET_STOPPED = EMERGENCY.variant(
-        'is under an emergency stop',
-        remedy='when all is safe, release it with {swarm:estop --release}')
+    FLEET_STOPPED = EMERGENCY.variant('is under an emergency stop')
     ALARM = Row(PERSON, ERROR, 'is stopped at {place}: there is an alarm ({alarm})', '',
                 'when all is safe, end it with {command}', 'when all is safe, end it',
                 link='is stopped at {place} because of the alarm')

@@ -167,7 +167,7 @@ def _waiting(picture, status):
     if picture.lease is None:
         return leaderless(picture, name, Why.ORDER_LEADERLESS, again=again)
     if view is not None and view.emergency_stop:
-        return Why.ORDER_STOPPED.of(picture, name, again=again)
+        return Why.ORDER_STOPPED.of(picture, name, again=again, command=picture.release_command())
     if alarm := alarm_at(picture):
         return Why.ORDER_IN_ALARM.of(picture, name, again=again, **alarm)
     queue = '' if view is None or view.orders_waiting < 2 else (

@@ -190,6 +190,12 @@ class Picture:
         site = () if self.site_id == DEFAULT_SITE else ('--site', self.site_id)
         return f'`{shlex.join(("swarm", *words, *site))}`'
 
+    def release_command(self) -> str:
+        """Return what ends the first stop in force; with one robot, that may be its own stop."""
+        if self.stops and not self.stops[0].stop.is_fleet and self.stops[0].robots:
+            return self.command('estop', '--release', '--robot', self.stops[0].robots[0])
+        return self.command('estop', '--release')
+
     def own_place(self, robot: str, node: int) -> str:
         """Return the place of a robot's order, if it is one of several at a node; else ''."""
         own = self.waits.get(own_places.row_name(robot))

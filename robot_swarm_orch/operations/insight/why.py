@@ -104,7 +104,8 @@ def explain_fleet(picture: Picture, has_diagnostics: bool = True) -> Answer:
         return explain_pause(picture, FLEET)
     view = picture.view
     if view is not None and view.emergency_stop:
-        return _about_fleet(Why.FLEET_STOPPED.of(picture, FLEET))
+        return _about_fleet(Why.FLEET_STOPPED.of(picture, FLEET,
+                                                 command=picture.release_command()))
     if picture.lease is None:
         return _about_fleet(leaderless(picture, FLEET, Why.FLEET_LEADERLESS))
     if view is not None and '*' in view.paused:

@@ -15,6 +15,7 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.needs import needs_from_json, needs_to_json
 from robot_swarm_orch.domain.operator_commands import Confirmation, Enrolment, GroupAct, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.stops.overview import StopOverview
 from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
 from robot_swarm_orch.integrations.vda5050.conditions import by_key
 from robot_swarm_orch.operations.insight.orders import explain_order
@@ -80,6 +81,8 @@ class ScenarioFleet(SimFleet):
         self._grants: Dict[str, Grant] = {}
         self._report_s: Dict[str, float] = {}
         self._safeties: Dict[str, Tuple[Safety, float]] = {}
+        self.known_stops = StopOverview()
+        self.stops.subscribe(lambda state: self.known_stops.receive(state, self.now_s))
 
     @property
     def finished_orders(self) -> int:
@@ -232,7 +235,7 @@ class ScenarioFleet(SimFleet):
             safeties={name: safety for name, (safety, _) in safeties.items()},
             safety_ages_s={name: now_s - time_s for name, (_, time_s) in safeties.items()},
             grants=self._grants, statuses=self.statuses, view=self._view,
-            lease=self._lease if is_led else None,
+            lease=self._lease if is_led else None, stops=tuple(self.known_stops.held(now_s)),
             lease_age_s=now_s - self._lease_s if is_led else 0.0,
             waits=waits_from_json(waits_to_json(waits)), silent_s=silent,
             alive=frozenset(self.replicas), voters=frozenset(self.hosts), site=self.world.site,

@@ -8,7 +8,7 @@ from typing import Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.domain.operator_commands import Clearance, Enrolment, SlotWord, Stranding
 from robot_swarm_orch.domain.order_reasons import UNKNOWN_PLACE
-from robot_swarm_orch.domain.stops.overview import naming, StopOverview
+from robot_swarm_orch.domain.stops.overview import naming
 from robot_swarm_orch.domain.stops.stop_set import stop_id
 from robot_swarm_orch.sim import by_hand
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
@@ -32,8 +32,7 @@ class FloorWork:
         self._fleet, self._world = fleet, fleet.world
         self._drives: Dict[str, List[Point]] = {}
         self._issued: Dict[str, List[str]] = {}  # ids that relays may keep for an absent robot
-        self._stops, self._numbers = StopOverview(), count(1)
-        fleet.stops.subscribe(lambda state: self._stops.receive(state, fleet.now_s))
+        self._numbers = count(1)
 
     def make_true(self, command: Command) -> None:
         """Do what an accepted command has reported about the floor; see also `PalletWork`."""
@@ -88,7 +87,7 @@ class FloorWork:
             checker.stopped(message.reason, robot)
         else:
             checker.released(checker.presses(checker.issued(robot)))
-            message = naming(message, self._stops.held(fleet.now_s), robot)
+            message = naming(message, fleet.known_stops.held(fleet.now_s), robot)
         if fleet.relays is not None:
             message = self._with_unique_id(message, robot)
             fleet.relays.from_operator(message, robot or None)
