@@ -84,6 +84,8 @@ def findings(floors, order=None, cause=Why.WAITS.of(PICTURE, 'order o1', again='
     (floor(r1=robot('bay', 0.1)), job('west', 'east'), Verdict.POSSIBLE),
     (floor('plug', r1=robot('bay', 0.1)), job('west', 'east'), Verdict.LOW_BATTERY),
     (floor('plug', r1=robot('bay')), job('west', 'east'), Verdict.POSSIBLE),
+    (floor('plug', r1=robot('bay', 0.29, is_low=True)), job('west'), Verdict.LOW_BATTERY),
+    (floor(r1=robot('bay', 0.29, is_low=True)), job('west'), Verdict.POSSIBLE),
     (floor('far', r1=robot('bay', unload=nodes('far'))), job('west', 'east'), Verdict.NO_ROUTE)])
 def test_verdict(state, work, verdict):
     assert state.verdict(work) is verdict

@@ -30,7 +30,11 @@ class Verdict(Enum):
 
 
 class Robot(NamedTuple):
-    """drive_s: driving time on a full battery. unload: where it can put its load, if any."""
+    """
+    drive_s: driving time on a full battery. unload: where it can put its load, if any.
+
+    is_low: it has less than `charge_below`.
+    """
 
     node: int
     reserved: Nodes
@@ -39,6 +43,7 @@ class Robot(NamedTuple):
     drive_s: float
     is_dead: bool = False
     unload: Optional[Nodes] = None
+    is_low: bool = False
 
 
 class Job(NamedTuple):
@@ -108,6 +113,8 @@ class Floor:
                 return verdict if verdict is Verdict.TOO_LARGE else Verdict.TRAP
             if self._ends_turns(name, stops):
                 return Verdict.TRAP
+        elif robot.is_low and not job.is_on_board:
+            return Verdict.LOW_BATTERY  # it may keep its charge for when the way is open again
         if self._need(name, *stops) + _RESERVE <= robot.battery or (
                 self.charging(name) is self._drive(name, (chargers, *stops)) is Verdict.POSSIBLE
                 and self._need(name, chargers, *stops) - self._need(name, chargers)

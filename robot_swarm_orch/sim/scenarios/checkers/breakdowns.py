@@ -116,8 +116,10 @@ class Breakdowns(FleetChecker, Observer):
         is_dead = fleet.robots[name].agent is None
         if is_dead:  # nobody can withdraw its claim as the next holder of a node
             reserved = reserved.union(self._owners.awaited_by(name))
-        return Robot(path[-1], reserved, config.speed_mps, float(world.battery[index]),
-                     3600.0 * config.battery_drive_h, is_dead, self._unload(name))
+        battery = float(world.battery[index])
+        return Robot(path[-1], reserved, config.speed_mps, battery,
+                     3600.0 * config.battery_drive_h, is_dead, self._unload(name),
+                     is_low=battery < fleet.options.coordinator.charge_below)
 
     def _unload(self, robot: str) -> Optional[Nodes]:
         """Return where a robot may deliver, return or store its load; None if it has none."""
