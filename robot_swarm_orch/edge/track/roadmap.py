@@ -123,7 +123,8 @@ class Roadmap:
 
     def locked_on(self, way: Nodes, x_m: float, y_m: float) -> Set[int]:
         """Return the nodes to hold on a way, but for those that a body on its first edge left."""
-        edges = [self.edge(a, b) for a, b in zip(way, way[1:])]
+        # A vehicle may not yet have reported the end of a lane that a site change has removed.
+        edges = [self.edge(a, b) for a, b in zip(way, way[1:]) if self.site.joins(a, b)]
         return {node for number, edge in enumerate(edges) for node in (
             edge.lock if number else edge.touched(edge.along_m(x_m, y_m)))}
 
