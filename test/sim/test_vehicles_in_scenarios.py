@@ -125,3 +125,22 @@ def test_a_vehicle_without_a_load_sensor_works_again_after_its_load_is_taken_off
                    {'at_s': 8, 'inject': 'restore_backup', 'for_s': 3}],
         'expect': [{'order': 'lost', 'state': 'any'}]}))
     assert result.passed, result.summary()
+
+
+def test_a_polygon_vehicle_does_not_drive_forwards_against_a_one_way_lane():
+    ring = ['a', 'b', 'c', 'd', 'e', 'f']
+    run = Run(load_scenario({
+        'site': {'name': 'ring', 'footprint_radius_m': 0.75,
+                 'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [8, 0], 'd': [8, 6], 'e': [4, 6],
+                           'f': [0, 6]},
+                 'edges': [[*lane, 'oneway'] for lane in (*zip(ring, [*ring[1:], 'a']), 'be')],
+                 'places': {'park': ['parking', 'a'], 'via': ['station', 'c'],
+                            'goal': ['station', 'f']},
+                 'robots': {'agv': {'names': 'r*', 'backwards_mps': 1.0, 'footprint': [
+                     [0.6, 0.35], [0.6, -0.35], [-0.6, -0.35], [-0.6, 0.35]]}}},
+        'step_s': 0.1, 'coordinators': 1,
+        'robots': {'r1': {'at': 'c', 'vda5050': True}}, 'lidar': True,
+        'obstacles': [{'at': [8, 1.4], 'kind': 'box', 'until_s': 60}], 'duration_s': 150,
+        'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'goal'}]}))
+    result = run.finish()
+    assert result.passed, result.summary()

@@ -74,6 +74,7 @@ class VehicleMode(PluginMode):
         vehicle, way = vehicle_of(agent), agent.way
         way.set_bound(vehicle.vehicle_status.has_order)
         way.obstacles.may_turn_back = agent.corridor.plan is None and _can_go_back(agent, estimate)
+        way.obstacles.is_vehicle = True
         super().plan(agent, tick)
         behind, view = way.obstacles.behind, tick.inputs.view
         if behind and usable_nodes(agent).issuperset(behind):

@@ -8,7 +8,7 @@ It also backs out of an obstructed lane. Whether that pays is decided in `detour
 
 from collections import deque
 from dataclasses import dataclass
-from math import inf
+from math import cos, inf
 from typing import Callable, Collection, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
@@ -64,6 +64,7 @@ class Obstacles:
     """
 
     _came_from = -1  # the node before `_node`; backing out does not count
+    is_vehicle = False  # it drives each lane with the yaw that the site's rules give it
 
     def __init__(self, robot: str, config: RobotConfig, peers: PeerTable, notes: OwnObstacles):
         """Report through `notes`, and read the fleet's reports from its board."""
@@ -284,12 +285,20 @@ class Obstacles:
         while queue and len(first_step) <= _TRAP_MAX:
             here = queue.popleft()
             for before in roadmap.into(here):
-                if before not in first_step and (before, here) not in self.edges:
+                if (before not in first_step and (before, here) not in self.edges
+                        and self._has_room(roadmap.site, here, before)):
                     first_step[before] = before if here == node else first_step[here]
                     if leads_on(before):
                         return first_step[before]
                     queue.append(before)
         return -1
+
+    def _has_room(self, site: Site, a: int, b: int) -> bool:
+        """Return whether the robot fits from a to b; a one-way lane has room for one yaw."""
+        if not self.is_vehicle or site.polygon_of(self._robot) is None or site.is_edge(a, b):
+            return True
+        rules = site.driving_of(self._robot)
+        return cos(rules.yaw_rad(a, b) - rules.yaw_rad(b, a)) > 0.0
 
 
 def _point(body: Odometry) -> complex:
