@@ -21,9 +21,10 @@ rules break that, without a word between robots. Everybody keeps to the right of
 wants while somebody is ahead: a crowd then turns like a roundabout. And a robot that gets nowhere
 although others are near tries another direction for a few seconds, mostly to its right; which one
 and for how long follows from its name and the number of the try, so no two robots do the same.
+If another robot is on its goal, every second try leads back: it may be shutting that one in.
 """
 
-from math import cos, exp, hypot, inf, sin
+from math import cos, exp, hypot, inf, pi, sin
 from zlib import crc32
 
 import numpy as np
@@ -43,6 +44,8 @@ _DETOUR_RAD = (0.5, 2.2)
 _DETOUR_S = (1.5, 4.0)
 # Of so many tries the last is to the left.
 _LEFT_EVERY = 3
+# A try that leads back from the goal lasts this long [s].
+_BACK_S = (4.0, 8.0)
 
 
 def toward(pose: Pose, x_m: float, y_m: float, config: RobotConfig):
@@ -62,6 +65,8 @@ class Avoider:
 
     To be made before the robot drives: the first one of a process takes long (`free_gate.Gate`).
     """
+
+    is_goal_taken = False  # by another robot; the caller sets it while `is_stuck`
 
     def __init__(self, robot: str, robot_config: RobotConfig,
                  config: AvoidanceConfig = AvoidanceConfig()):
@@ -203,6 +208,8 @@ class Avoider:
         if self._tries % _LEFT_EVERY == 0:
             self._detour_rad = -self._detour_rad
         low, high = _DETOUR_S
+        if self.is_goal_taken and self._tries % 2 == 0:
+            self._detour_rad, (low, high) = pi, _BACK_S
         self._detour_end_s = now_s + low + (high - low) * self._draw(f'time {self._tries}')
 
     def _draw(self, what):

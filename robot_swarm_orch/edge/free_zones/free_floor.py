@@ -17,7 +17,7 @@ boot, and is known anew before it moves.
 from dataclasses import replace
 from functools import cached_property
 from math import asin, atan2, copysign, cos, hypot, sin
-from typing import Optional
+from typing import Optional, Tuple
 
 import numpy as np
 
@@ -292,6 +292,8 @@ class FreeFloor:
             return fence.limit(body, sent, self._along(wish, body, avoider.robot_config),
                                around.table, now_s, gap_m)
         if base.target is not None:
+            avoider.is_goal_taken = avoider.is_stuck and _is_taken(
+                base.target, around.table, gap_m)
             point = self._waypoint(zone, body.pose, base.target, around.table, gap_m)
             if point != base.target:
                 wish = toward(body.pose, *point, avoider.robot_config)
@@ -331,6 +333,12 @@ class FreeFloor:
                                        config.yaw_acceleration_radps2))
         rate = most if error > 0.0 else -most
         return Motion(hypot(*wish) if abs(error) < _FACES_RAD else 0.0, rate)
+
+
+def _is_taken(point: Tuple[float, float], table: np.ndarray, gap_m: float) -> bool:
+    """Return whether a neighbor is too near to a point for this robot to stand there."""
+    apart_m = np.hypot(table[X] - point[0], table[Y] - point[1]) - table[RADIUS]
+    return bool((apart_m < gap_m).any())
 
 
 def way_round(zone, pose, target, table, gap_m: float):
