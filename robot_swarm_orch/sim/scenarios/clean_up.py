@@ -40,6 +40,7 @@ class CleanUp:
         self._fleet, self._has_begun = fleet, False
         self._rounds: Counter[str] = Counter()  # in which each robot has needed recovery
         self._listed_s: Dict[str, float] = {}  # since when each row is on the list
+        self._were_off: Set[str] = set()  # in the first round, and so may have missed its release
 
     def events(self, leader: Replica) -> Iterator[Document]:
         """Yield the events of one round."""
@@ -49,7 +50,10 @@ class CleanUp:
             for name, robot in self._fleet.robots.items():
                 yield from ({'release': name}, {'reconnect': name})
                 if robot.agent is None:  # the operator has killed it
+                    self._were_off.add(name)
                     yield {'restart': name}
+        else:
+            yield from self._late_releases()
         yield from ({'send': command} for command in _reopenings(leader))
         for name, order in leader.state.live.items():
             if wait := wait_in(leader.state.status_of(order, leader.term).reason):
@@ -62,6 +66,15 @@ class CleanUp:
         for row in rows:
             if now_s >= self._listed_s[row.row_id] + row.delay_s:  # only then is it shown
                 yield from self._help(row, leader)
+
+    def _late_releases(self) -> Iterator[Document]:
+        """Release, once, each robot that has come back with a stop of its own."""
+        fleet = self._fleet
+        held = fleet.known_stops.held(fleet.now_s)
+        for name in sorted(self._were_off):
+            if fleet.robots[name].agent is not None and any(one.is_of(name) for one in held):
+                self._were_off.remove(name)
+                yield {'release': name}
 
     def _help(self, row: Row, leader: Replica) -> Iterator[Document]:
         """Do what a row of the list asks for its robots."""
