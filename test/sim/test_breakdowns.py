@@ -34,7 +34,7 @@ def test_every_seed_has_a_mixed_fleet_of_which_a_part_dies_for_good():
 @pytest.mark.tier('commit')
 @pytest.mark.tier('rotation', but='^(1|2|868242356)]')
 @pytest.mark.parametrize('seed', [  # each family, the seeds that found faults, and further ones
-    *range(1, 9), 120, 131, 186, 551, 608, 996, 22200013, 868242356,
+    *range(1, 9), 120, 131, 186, 551, 608, 996, 22200013, 262399671, 868242356,
     *(pytest.param(seed, marks=pytest.mark.tier('rotation')) for seed in range(9, 25))])
 def test_the_fleet_works_around_breakdowns(seed):
     outcome = breakdown_trial.run_breakdown_seed(seed)

@@ -217,10 +217,15 @@ class Availability(RobotFacts):
             else:
                 planner = parts.planner.for_robot(robot)
                 closed |= lanes_barred(planner, self.site.barred_to(robot)) | narrow
-            reach = parts.reach.without(self._nodes.union(self._robot_at if robots else ()),
-                                        closed)
+            reach = parts.reach.without(self._closed_nodes(robots), closed)
             self._lanes[key] = TypeLanes(planner, reach, parts.travel.routes)
         return self._lanes[key]
+
+    def _closed_nodes(self, with_robots: bool) -> FrozenSet[int]:
+        """Return the closed nodes; a door or lift with a failed robot in it fails by that."""
+        if with_robots:
+            return self._nodes.union(self._robot_at)
+        return self._nodes.difference(self._robot_at.keys() - self.state.keeper.shut_nodes)
 
     def is_behind_pause(self, robot: str, goal: int) -> bool:
         """Return whether an area is paused, and a robot has no route to a node that avoids it."""
